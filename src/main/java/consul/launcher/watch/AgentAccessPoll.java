@@ -95,7 +95,7 @@ final class AgentAccessPoll {
 
     private boolean isDue(AgentObservation seen, boolean knowsTokens) {
         return switch (phase) {
-            case UNCHECKED, FOREIGN -> seen.leader() instanceof ApiAnswer.Ok;
+            case UNCHECKED, FOREIGN -> seen.hasAnswered();
             case IDENTIFIED -> knowsTokens;
             case DONE -> false;
         };

@@ -1,9 +1,8 @@
 package consul.launcher.watch;
 
-import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.log.Docs;
@@ -45,14 +44,15 @@ final class DeadVoterPoll {
         if (warned || pollsWithoutLeader % POLLS_BETWEEN_CHECKS != 0) {
             return;
         }
-        if (agent.members() instanceof ApiAnswer.Ok(List<Member> members)
-                && agent.self() instanceof ApiAnswer.Ok(AgentSelf self)) {
-            check(self.voters(), members);
+        switch (agent.members().then(members -> agent.self().map(self -> new MissingVoters(self.voters(), members)))) {
+            case Ok(MissingVoters found) -> check(found);
+            // The next check asks again.
+            case Failed<?> _ -> {}
         }
     }
 
-    private void check(List<RaftServer> voters, List<Member> members) {
-        var found = new MissingVoters(voters, members);
+    private void check(MissingVoters found) {
+        List<RaftServer> voters = found.voters();
         List<String> missing = found.missing().stream().map(RaftServer::address).toList();
         int alive = found.alive();
         if (missing.isEmpty() || Quorum.isReached(alive, voters.size())) {

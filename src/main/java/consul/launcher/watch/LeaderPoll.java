@@ -1,6 +1,8 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.command.AgentRole;
@@ -68,19 +70,22 @@ final class LeaderPoll {
         if (backoff.isPaused(clock.instant())) {
             return NO_LEADER;
         }
-        ApiAnswer<List<Member>> servers = agent.servers();
-        if (servers instanceof ApiAnswer.Denied) {
-            backoff.failed(clock.instant());
-            return agent.leader();
-        }
-        if (servers instanceof ApiAnswer.Refused) {
-            return askForLeader();
-        }
-        if (servers.toOptional().orElse(List.of()).stream().anyMatch(Member::isLiveServer)) {
-            return askForLeader();
-        }
-        backoff.reset();
-        return servers.then(_ -> NO_LEADER);
+        return switch (agent.servers()) {
+            case Ok(List<Member> servers) when servers.stream().anyMatch(Member::isLiveServer) -> askForLeader();
+            case Ok<List<Member>> _ -> {
+                backoff.reset();
+                yield NO_LEADER;
+            }
+            case ApiAnswer.Denied<?> _ -> {
+                backoff.failed(clock.instant());
+                yield agent.leader();
+            }
+            case ApiAnswer.Refused<?> _ -> askForLeader();
+            case Failed<?> failure -> {
+                backoff.reset();
+                yield failure.retyped();
+            }
+        };
     }
 
     private ApiAnswer<String> askForLeader() {
@@ -94,10 +99,10 @@ final class LeaderPoll {
     }
 
     private AgentObservation counted(AgentObservation seen) {
-        if (seen.leader() instanceof ApiAnswer.Ok || seen.leader() instanceof ApiAnswer.Denied) {
+        if (seen.hasAnswered() || seen.leader() instanceof ApiAnswer.Denied) {
             hasEverAnswered = true;
         }
-        pollsWithoutAnswer = seen.leader() instanceof ApiAnswer.Ok ? 0 : pollsWithoutAnswer + 1;
+        pollsWithoutAnswer = seen.hasAnswered() ? 0 : pollsWithoutAnswer + 1;
         if (pollsWithoutAnswer == pollsBeforeWarning && !mayCloseApi.getAsBoolean()) {
             log.warn("the agent's API can't be reached, so its readiness is unknown and it can't leave the cluster: "
                     + seen.leader().describe()

@@ -90,7 +90,7 @@ final class ReadinessPoll {
             changes.info("not ready: the agent is stopping");
         } else if (latest.hasLeader()) {
             changes.info("not ready: " + problem.get());
-        } else if (wasReady && latest.leader() instanceof ApiAnswer.Ok) {
+        } else if (wasReady && latest.hasAnswered()) {
             changes.info("not ready: the agent knows no leader any more");
         } else if (wasReady) {
             changes.info("not ready: the agent can't be asked for its leader: " + problem.get());

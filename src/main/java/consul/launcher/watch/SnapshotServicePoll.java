@@ -1,7 +1,6 @@
 package consul.launcher.watch;
 
 import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
@@ -45,11 +44,12 @@ final class SnapshotServicePoll {
         if (since.equals(registeredFor) || backoff.isPaused(clock.instant())) {
             return;
         }
-        if (service.registerWithLatestDueTime(NO_ROUND) instanceof ApiAnswer.Ok) {
-            registeredFor = since;
-            backoff.reset();
-        } else {
-            backoff.failed(clock.instant());
+        switch (service.registerWithLatestDueTime(NO_ROUND)) {
+            case Ok<String> _ -> {
+                registeredFor = since;
+                backoff.reset();
+            }
+            case Failed<?> _ -> backoff.failed(clock.instant());
         }
     }
 
@@ -58,7 +58,10 @@ final class SnapshotServicePoll {
         registeredFor = Instant.MIN;
         backoff.reset();
         if (mayBeRegistered) {
-            mayBeRegistered = !service.handOver().toOptional().orElse(false);
+            mayBeRegistered = switch (service.handOver()) {
+                case Ok(Boolean isAbsent) -> !isAbsent;
+                case Failed<?> _ -> true;
+            };
         }
     }
 

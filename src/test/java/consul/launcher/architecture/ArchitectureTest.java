@@ -11,9 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -223,5 +225,23 @@ final class ArchitectureTest {
                                         .contains(access.getTargetOwner().getFullName())
                                 && ofThisProcess.contains(access.getName())))
                 .check(MAIN);
+    }
+
+    /// `answer instanceof Ok(…) && …` would turn a failure into "no" without a word. A `switch` must name the failure,
+    /// and so must a guard clause, which is negated.
+    @Test
+    void takesNoValueFromAnAnswerWithoutHandlingItsFailure() throws IOException {
+        Pattern unguarded = Pattern.compile("(?m)^(?!.*!\\().*instanceof (\\w+\\.)?(Ok|Instances)\\b.*");
+        List<String> found = new ArrayList<>();
+        for (Path file : Unchecked.tree(Path.of("src/main/java"))) {
+            if (Files.isRegularFile(file)) {
+                unguarded
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(line -> found.add(file + ": " + line.group()));
+            }
+        }
+
+        assertEquals(List.of(), found);
     }
 }

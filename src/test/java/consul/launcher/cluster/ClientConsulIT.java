@@ -9,6 +9,7 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.ClusterSecrets;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
@@ -183,10 +184,7 @@ final class ClientConsulIT extends WithSnapshots {
                         .orElseThrow()
                         .contains("2999"));
 
-        Instant overdue = new SnapshotService(open(server), InstantSource.system())
-                .overdueAt()
-                .toOptional()
-                .orElseThrow();
+        Instant overdue = Answers.value(new SnapshotService(open(server), InstantSource.system()).overdueAt());
         assertTrue(overdue.isBefore(Instant.parse("2998-01-01T00:00:00Z")), overdue::toString);
     }
 

@@ -6,6 +6,9 @@ import java.util.function.Function;
 
 /// The outcome of a request to an agent's API.
 ///
+/// A failure must never pass for "there is none". So no method gives the value or a default. A caller passes the
+/// failure on with [#then] or [#map], says in a `switch` what follows from it, or ends at a guard clause.
+///
 /// @param <T> what was asked for
 public sealed interface ApiAnswer<T> {
 
@@ -63,10 +66,6 @@ public sealed interface ApiAnswer<T> {
     /// @param status the HTTP status
     /// @param text the beginning of the response's body
     record Refused<T>(int status, String text) implements Failed<T> {}
-
-    default Optional<T> toOptional() {
-        return this instanceof Ok(T value) ? Optional.of(value) : Optional.empty();
-    }
 
     /// Continues with the value if this is `Ok`. A failure is returned unchanged.
     default <U> ApiAnswer<U> then(Function<T, ApiAnswer<U>> next) {

@@ -229,8 +229,11 @@ public final class ConsulClient {
 
     /// Whether the agent reports that ACLs are off. A newer Consul then logs the request of [#lacking] as an error.
     public boolean hasAclsOff() {
-        ApiAnswer<JsonNode> enabled = transport.json(SELF, json -> json.at("/DebugConfig/ACLsEnabled"));
-        return enabled instanceof Ok(JsonNode value) && value.isBoolean() && !value.booleanValue();
+        return switch (transport.json(SELF, json -> json.at("/DebugConfig/ACLsEnabled"))) {
+            case Ok(JsonNode enabled) -> enabled.isBoolean() && !enabled.booleanValue();
+            // The requests that follow then only cause that error.
+            case Failed<?> _ -> false;
+        };
     }
 
     /// Whether the agent has a gossip key.
@@ -276,10 +279,11 @@ public final class ConsulClient {
     public ApiAnswer<Boolean> mayHideMembers() {
         ApiAnswer<Boolean> filtered =
                 transport.send(MEMBERS, response -> Boolean.parseBoolean(response.header(CatalogClient.FILTERED)));
-        if (filtered.toOptional().orElse(false)) {
-            return filtered;
-        }
-        return lacking(Set.of(AclRule.NODE_READ), Optional.empty()).map(rules -> !rules.isEmpty());
+        return switch (filtered) {
+            case Ok(Boolean isFiltered) when isFiltered -> filtered;
+            case Ok<Boolean> _, Failed<Boolean> _ ->
+                lacking(Set.of(AclRule.NODE_READ), Optional.empty()).map(rules -> !rules.isEmpty());
+        };
     }
 
     /// The gossip pool of the datacenter. Consul doesn't deny this request, but leaves out the members that the token

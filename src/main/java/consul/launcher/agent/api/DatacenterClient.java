@@ -4,6 +4,8 @@ import static consul.launcher.agent.api.ApiRequest.encode;
 import static consul.launcher.agent.api.ApiRequest.get;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.json.Json;
 import java.util.Optional;
 
@@ -14,11 +16,6 @@ public record DatacenterClient(ConsulClient agent) {
     /// the server that answers, so its own comes first.
     public ApiAnswer<String> name() {
         return agent.transport().json(get("/v1/catalog/datacenters"), names -> Json.text(names.path(0)));
-    }
-
-    /// Whether the agent reports a datacenter other than the given one.
-    public boolean isOutside(String datacenter) {
-        return name() instanceof ApiAnswer.Ok(String name) && !name.equals(datacenter);
     }
 
     /// The primary datacenter of an agent in a secondary one; empty in the primary itself.
@@ -38,28 +35,38 @@ public record DatacenterClient(ConsulClient agent) {
     /// Whether this is a secondary datacenter that can't reach a leader of its primary. It then denies every token that
     /// it hasn't replicated or cached, so a denial doesn't prove that the token is wrong.
     public boolean isCutOffFromPrimary() {
-        Optional<String> primary = remotePrimary().toOptional().orElse(Optional.empty());
-        return primary.isPresent() && leaderOf(primary.get()).isEmpty();
+        return switch (remotePrimary()) {
+            case Ok(Optional<String> primary) -> primary.isPresent() && !reachesLeaderOf(primary.get());
+            // An unknown token is denied this request too, and must still be reported.
+            case Failed<?> _ -> false;
+        };
     }
 
     /// Whether this is a secondary datacenter with ACLs whose primary answers no read. A request may then hang while
     /// Consul resolves its token there, so this asks nothing whose token is resolved here.
     public boolean waitsForPrimary() {
-        String primary = agent.transport()
+        ApiAnswer<String> source = agent.transport()
                 .json(
                         get("/v1/acl/replication"),
-                        status -> status.path("SourceDatacenter").asText())
-                .toOptional()
-                .orElse("");
-        if (primary.isEmpty()) {
-            return false;
-        }
-        ApiAnswer<String> read = agent.transport().text(get(ConsulClient.STALE_READ + "&dc=" + encode(primary)));
-        return !(read instanceof ApiAnswer.Ok || read instanceof ApiAnswer.Denied);
+                        status -> status.path("SourceDatacenter").asText());
+        return switch (source) {
+            case Ok(String primary) -> !primary.isEmpty() && !answersRead(primary);
+            // ACLs are off, or the server doesn't even answer from its own memory.
+            case Failed<?> _ -> false;
+        };
     }
 
-    private String leaderOf(String datacenter) {
-        ApiRequest request = get("/v1/status/leader?dc=" + encode(datacenter));
-        return agent.transport().json(request, JsonNode::asText).toOptional().orElse("");
+    private boolean answersRead(String datacenter) {
+        return switch (agent.transport().text(get(ConsulClient.STALE_READ + "&dc=" + encode(datacenter)))) {
+            case Ok<String> _, ApiAnswer.Denied<String> _ -> true;
+            case Failed<?> _ -> false;
+        };
+    }
+
+    private boolean reachesLeaderOf(String datacenter) {
+        return switch (agent.transport().json(get("/v1/status/leader?dc=" + encode(datacenter)), JsonNode::asText)) {
+            case Ok(String leader) -> !leader.isEmpty();
+            case Failed<?> _ -> false;
+        };
     }
 }

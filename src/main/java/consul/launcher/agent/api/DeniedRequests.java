@@ -1,5 +1,7 @@
 package consul.launcher.agent.api;
 
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,10 +34,10 @@ final class DeniedRequests {
     }
 
     void note(ApiRequest request, String token, ApiAnswer<?> answer) {
-        if (answer instanceof ApiAnswer.Denied) {
-            denialOf(request, token).ifPresent(denials::add);
-        } else if (answer instanceof ApiAnswer.Ok && !denials.isEmpty()) {
-            denialOf(request, token).ifPresent(denials::remove);
+        switch (answer) {
+            case ApiAnswer.Denied<?> _ -> denialOf(request, token).ifPresent(denials::add);
+            case Ok<?> _ when !denials.isEmpty() -> denialOf(request, token).ifPresent(denials::remove);
+            case Ok<?> _, Failed<?> _ -> {}
         }
     }
 
@@ -51,12 +53,19 @@ final class DeniedRequests {
         ApiRequest question = Permission.question(List.of(earlier.get().permission()))
                 .withToken(token)
                 .accepting(403);
-        String answer = agent.text(question).describe();
         // The question is a POST, which `http_config` may forbid. Consul logs that too.
-        if (HttpRestriction.in(answer).isPresent() || answer.contains(ApiAnswer.FORBIDDEN_ON_SOCKET)) {
-            isQuestionForbidden = true;
-        }
-        return answer.contains(UNKNOWN_TOKEN) || NOT_ALLOWED.matcher(answer).find();
+        return switch (agent.text(question)) {
+            case Ok(String body) -> {
+                isQuestionForbidden = HttpRestriction.in(body).isPresent();
+                yield body.contains(UNKNOWN_TOKEN) || NOT_ALLOWED.matcher(body).find();
+            }
+            case Failed<?> failure -> {
+                isQuestionForbidden = failure.isForbiddenOnSocket();
+                yield failure.errorText()
+                        .filter(text -> text.contains(UNKNOWN_TOKEN))
+                        .isPresent();
+            }
+        };
     }
 
     private Optional<Denial> denialOf(ApiRequest request, String token) {

@@ -7,13 +7,14 @@ import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.api.PeerList;
 import consul.launcher.agent.api.StateClient;
 import consul.launcher.common.http.TcpProbe;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +70,8 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
 
     @Override
     public ApiAnswer<AgentReport> self() {
-        ApiAnswer<AgentSelf> answer = own.self();
-        if (answer instanceof ApiAnswer.Ok(AgentSelf self) && !self.server()) {
-            // No duty needs to know a client's leader, and a client without a server logs that request as an error.
-            return new ApiAnswer.Ok<>(AgentReport.of(self, ""));
-        }
-        return answer.then(self -> withLeader(self, own));
+        // No duty needs to know a client's leader, and a client without a server logs that request as an error.
+        return own.self().then(self -> self.server() ? withLeader(self, own) : new Ok<>(AgentReport.of(self, "")));
     }
 
     @Override
@@ -126,12 +123,12 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
         };
     }
 
-    /// Leaves out the agents whose request has failed.
-    public static <T> Map<String, T> ofThoseThatAnswer(Map<String, ApiAnswer<T>> answers) {
-        Map<String, T> values = new HashMap<>();
-        answers.forEach((address, answer) -> {
+    /// Leaves out the agents whose request has failed. For a caller that counts each missing agent as silent.
+    public static <K, T> Map<K, T> ofThoseThatAnswer(Map<K, ApiAnswer<T>> answers) {
+        Map<K, T> values = new LinkedHashMap<>();
+        answers.forEach((agent, answer) -> {
             switch (answer) {
-                case Ok(T value) -> values.put(address, value);
+                case Ok(T value) -> values.put(agent, value);
                 case Failed<T> _ -> {}
             }
         });
@@ -144,9 +141,14 @@ public record ConsulAgents(ConsulClient own, Function<String, ConsulClient> open
     }
 
     private PeerProbe probe(String address, int rpcPort) {
-        if (opener.apply(address).peers() instanceof ApiAnswer.Ok(List<String> peers)) {
-            return peers.isEmpty() ? PeerProbe.NO_PEERS : PeerProbe.HAS_PEERS;
-        }
+        return switch (PeerList.of(opener.apply(address).peers())) {
+            case SOME -> PeerProbe.HAS_PEERS;
+            case EMPTY -> PeerProbe.NO_PEERS;
+            case UNKNOWN -> probePorts(address, rpcPort);
+        };
+    }
+
+    private static PeerProbe probePorts(String address, int rpcPort) {
         return switch (TcpProbe.port(new InetSocketAddress(address, rpcPort), CONNECT_TIMEOUT)) {
             case OPEN -> PeerProbe.RPC_ONLY;
             case CLOSED -> gossips(address) ? PeerProbe.CLIENT : PeerProbe.SILENT;

@@ -1,12 +1,15 @@
 package consul.launcher.agent.servers;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -24,7 +27,7 @@ public record ServerAnswers(
         CompletableFuture<ApiAnswer<AgentReport>> self = deadline.ask(() -> reportOf(agent));
         ApiAnswer<List<Member>> members = deadline.ask(agent::members).join();
         Map<Member, CompletableFuture<ApiAnswer<AgentReport>>> pending = new LinkedHashMap<>();
-        for (Member member : members.toOptional().orElse(List.of())) {
+        for (Member member : listed(members)) {
             if (member.isLiveServer()) {
                 ConsulClient server = agent.at(member.address(), deadline.requestTimeout());
                 pending.put(member, deadline.ask(() -> reportOf(server)));
@@ -44,33 +47,46 @@ public record ServerAnswers(
     /// its gossip address. While the local answer is late, any unreachable server may be the local one.
     private static ApiAnswer<AgentReport> betterOf(
             Member server, ApiAnswer<AgentReport> direct, ApiAnswer<AgentReport> local) {
-        if (local instanceof ApiAnswer.Ok(AgentReport report) && report.isFrom(server)) {
-            return local;
-        }
-        return local.isLate() && direct instanceof ApiAnswer.Unreachable ? local : direct;
+        return switch (local) {
+            case Ok(AgentReport report) -> report.isFrom(server) ? local : direct;
+            case Failed<?> _ -> local.isLate() && direct instanceof ApiAnswer.Unreachable ? local : direct;
+        };
     }
 
-    /// The gossip pool; empty if it couldn't be read.
+    /// The members that can be named. There are none if gossip couldn't be read, which [#members] tells.
     public List<Member> knownMembers() {
-        return members.toOptional().orElse(List.of());
+        return listed(members);
+    }
+
+    private static List<Member> listed(ApiAnswer<List<Member>> members) {
+        return switch (members) {
+            case Ok(List<Member> all) -> all;
+            case Failed<?> _ -> List.of();
+        };
     }
 
     /// All reports that have arrived, including the local agent's.
     public List<AgentReport> reports() {
-        return Stream.concat(Stream.of(self), byServer.values().stream())
-                .flatMap(answer -> answer.toOptional().stream())
-                .distinct()
-                .toList();
+        Stream<AgentReport> others = ConsulAgents.ofThoseThatAnswer(byServer).values().stream();
+        return Stream.concat(ownReport().stream(), others).distinct().toList();
+    }
+
+    /// Empty if the local agent's report hasn't arrived.
+    public Optional<AgentReport> ownReport() {
+        return switch (self) {
+            case Ok(AgentReport own) -> Optional.of(own);
+            case Failed<?> _ -> Optional.empty();
+        };
     }
 
     /// Whether the local agent is a client, and a server hasn't answered it. That says nothing about the servers'
     /// access to each other.
     public boolean isFromClientWithoutAccess() {
-        return isFromClient() && !byServer.values().stream().allMatch(ApiAnswer.Ok.class::isInstance);
+        return isFromClient() && byServer.values().stream().anyMatch(Failed.class::isInstance);
     }
 
     public boolean isFromClient() {
-        return self instanceof ApiAnswer.Ok(AgentReport own) && own.raftId().isEmpty();
+        return ownReport().filter(own -> !own.agent().server()).isPresent();
     }
 
     /// The servers that are alive in gossip, and whose answer hasn't come in time.

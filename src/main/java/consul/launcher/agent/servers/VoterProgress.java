@@ -2,10 +2,11 @@ package consul.launcher.agent.servers;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.RaftStats;
 import consul.launcher.agent.servers.Voters.State;
 import consul.launcher.agent.servers.Voters.Voter;
 import consul.launcher.common.time.Sleeper;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -67,9 +67,10 @@ public final class VoterProgress {
 
     /// Autopilot's servers. Notes where their logs end, for a later [#judge].
     public ApiAnswer<List<AutopilotServer>> observe(ConsulClient agent) {
-        ApiAnswer<List<AutopilotServer>> answer = agent.autopilotHealth();
-        answer.toOptional().ifPresent(this::note);
-        return answer;
+        return agent.autopilotHealth().map(servers -> {
+            note(servers);
+            return servers;
+        });
     }
 
     /// Waits until each voter has been seen to store entries, or has stalled. That takes one request in an idle
@@ -189,15 +190,13 @@ public final class VoterProgress {
 
         /// Asks the voter itself. After a cut, autopilot's connection can stay dead for longer than raft's.
         private State byOwnAnswer(AutopilotServer voter, ConsulClient agent) {
-            Optional<RaftStats> log = agent.at(Member.host(voter.address()), VOTER_TIMEOUT)
-                    .self()
-                    .toOptional()
-                    .filter(self -> self.nodeId().equals(voter.id()))
-                    .flatMap(AgentSelf::raft);
-            if (log.isEmpty()) {
-                return voter.healthy() ? State.SEEMS_STALLED : State.STALLED;
-            }
-            return log.get().lastIndex() < leadersIndex ? State.STALLED : byAutopilot(voter);
+            State ifUnasked = voter.healthy() ? State.SEEMS_STALLED : State.STALLED;
+            return switch (agent.at(Member.host(voter.address()), VOTER_TIMEOUT).self()) {
+                case Ok(AgentSelf self)
+                when self.nodeId().equals(voter.id()) && self.raft().isPresent() ->
+                    self.raft().get().lastIndex() < leadersIndex ? State.STALLED : byAutopilot(voter);
+                case Ok<AgentSelf> _, Failed<AgentSelf> _ -> ifUnasked;
+            };
         }
 
         private Stream<AutopilotServer> before(AutopilotServer voter) {

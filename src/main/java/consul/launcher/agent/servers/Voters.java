@@ -1,5 +1,8 @@
 package consul.launcher.agent.servers;
 
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,6 +45,14 @@ public record Voters(List<Voter> all) {
 
     public Voters {
         all = List.copyOf(all);
+    }
+
+    /// [#UNKNOWN] after a failure.
+    public static Voters of(ApiAnswer<Voters> answer) {
+        return switch (answer) {
+            case Ok(Voters voters) -> voters;
+            case Failed<?> _ -> UNKNOWN;
+        };
     }
 
     public int size() {

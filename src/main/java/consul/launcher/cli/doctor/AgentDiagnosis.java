@@ -47,7 +47,7 @@ record AgentDiagnosis(AgentObservation patient, AgentObservation seen, AgentCond
     boolean answers() {
         ApiAnswer<String> answer = patient.leader();
         boolean wasAccepted = answer.isLate() || answer instanceof ApiAnswer.Refused;
-        return answer instanceof ApiAnswer.Ok || (wasAccepted && isRefused());
+        return patient.hasAnswered() || (wasAccepted && isRefused());
     }
 
     boolean isRefused() {

@@ -1,6 +1,8 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.time.Sleeper;
@@ -45,11 +47,13 @@ record CatalogExam(RunningSetup setup, InstantSource clock, Sleeper sleeper, Doc
 
     /// Makes one observation, or reports why none is possible.
     private Optional<CatalogObservation> observe(Supplier<ApiAnswer<CatalogObservation>> probe) {
-        ApiAnswer<CatalogObservation> answer = probe.get();
-        if (!(answer instanceof ApiAnswer.Ok)) {
-            report.unchecked(TOPIC, "not known: " + answer.describe());
-        }
-        return answer.toOptional();
+        return switch (probe.get()) {
+            case Ok(CatalogObservation seen) -> Optional.of(seen);
+            case Failed<?> failure -> {
+                report.unchecked(TOPIC, "not known: " + failure.describe());
+                yield Optional.empty();
+            }
+        };
     }
 
     private void watch(Supplier<ApiAnswer<CatalogObservation>> probe, CatalogObservation first)

@@ -63,12 +63,12 @@ record ClusterExam(
     /// Returns whether the cluster lacks a token that the variables set.
     private boolean reportUnknownTokens() {
         ApiAnswer<List<Problem>> answer = new TokenCheck(agent).problems(SecuritySettings.TOKENS);
-        if (answer instanceof ApiAnswer.Ok(List<Problem> problems)) {
-            protections.add(Prerequisite.TOKENS.holdsWithout(problems, ""));
-            return !problems.isEmpty();
+        if (!(answer instanceof Ok(List<Problem> problems))) {
+            report.unchecked("acl", "the tokens can't be checked: " + answer.describe());
+            return false;
         }
-        report.unchecked("acl", "the tokens can't be checked: " + answer.describe());
-        return false;
+        protections.add(Prerequisite.TOKENS.holdsWithout(problems, ""));
+        return !problems.isEmpty();
     }
 
     private void checkToken(Set<ApiFeature> features) {
@@ -112,8 +112,10 @@ record ClusterExam(
     }
 
     private void checkRecovery() {
-        ApiAnswer<Observation> answer = recoveryBlockers.get();
-        answer.toOptional().ifPresentOrElse(protections::add, () -> protections.recoveryIsUnknown(answer.describe()));
+        switch (recoveryBlockers.get()) {
+            case Ok(Observation seen) -> protections.add(seen);
+            case Failed<?> failure -> protections.recoveryIsUnknown(failure.describe());
+        }
     }
 
     private void checkLastRound() {

@@ -2,9 +2,12 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.AgentLog;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.api.PeerList;
 import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.task.Decision;
@@ -12,6 +15,7 @@ import consul.launcher.watch.formation.FormationCause;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationProbe;
 import consul.launcher.watch.formation.FormationRule;
+import consul.launcher.watch.health.AgentObservation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +78,7 @@ final class FormationExam {
     /// Comes first, since Consul's warnings are then only about the instances that the launcher waits for.
     private Optional<Problem> ofBootstrap() {
         Optional<String> line = bootstrapWait.get();
-        if (line.isEmpty() || !agent.peers().equals(new ApiAnswer.Ok<>(List.of()))) {
+        if (line.isEmpty() || PeerList.of(agent.peers()) != PeerList.EMPTY) {
             return Optional.empty();
         }
         return Optional.of(ofWait(line.get()));
@@ -91,8 +95,7 @@ final class FormationExam {
         if (answer instanceof ApiAnswer.Denied) {
             report.unchecked(TOPIC, "the cause can't be looked for: " + FormationProbe.IF_DENIED);
         }
-        Optional<FormationFacts> found = answer.toOptional().orElse(Optional.empty());
-        if (found.isEmpty()) {
+        if (!(answer instanceof Ok(Optional<FormationFacts> found)) || found.isEmpty()) {
             return Optional.empty();
         }
         Optional<Problem> cause = explain(found.get(), otherTagged);
@@ -163,16 +166,23 @@ final class FormationExam {
                 answer = watch.get();
             } while (goesOn(answer));
         }
-        if (answer instanceof ApiAnswer.Denied) {
-            report.unchecked(TOPIC, "Consul's warnings can't be read: " + answer.describe());
-        }
-        return answer.toOptional().flatMap(entry -> entry).map(AgentLog.Entry::text);
+        return switch (answer) {
+            case Ok(Optional<AgentLog.Entry> entry) -> entry.map(AgentLog.Entry::text);
+            case ApiAnswer.Denied<?> denial -> {
+                report.unchecked(TOPIC, "Consul's warnings can't be read: " + denial.describe());
+                yield Optional.empty();
+            }
+            // The missing leader is reported all the same, only without Consul's words.
+            case Failed<?> _ -> Optional.empty();
+        };
     }
 
     private boolean goesOn(ApiAnswer<Optional<AgentLog.Entry>> answer) {
-        return answer.equals(new ApiAnswer.Ok<>(Optional.empty()))
-                && deadline.isFurtherAwayThan(WATCH)
-                && !knowsLeader();
+        return switch (answer) {
+            case Ok(Optional<AgentLog.Entry> entry) ->
+                entry.isEmpty() && deadline.isFurtherAwayThan(WATCH) && !knowsLeader();
+            case Failed<?> _ -> false;
+        };
     }
 
     /// Whether an entry is about the way to the other agents. Most entries of an agent without a leader only repeat
@@ -215,7 +225,6 @@ final class FormationExam {
 
     /// A client that its servers refuse takes long to answer.
     private boolean knowsLeader() {
-        ApiAnswer<String> leader = agent.leaderOrRefusal(Duration.ofSeconds(2));
-        return !leader.toOptional().orElse("").isEmpty();
+        return AgentObservation.of(agent.leaderOrRefusal(Duration.ofSeconds(2))).hasLeader();
     }
 }

@@ -1,6 +1,8 @@
 package consul.launcher.cli.doctor;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.AclRule;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
@@ -114,14 +116,14 @@ final class MoveExam {
     }
 
     private boolean compareWith(ConsulClient agent, ConsulApiSettings api) {
-        ApiAnswer<RunningConfig> answer = RunningConfig.ask(agent);
-        if (answer instanceof ApiAnswer.Ok(RunningConfig running)) {
-            compare(running);
-        } else if (answer.isTokenDenied()) {
-            compareWithoutToken(agent, api.hasToken());
-        } else {
-            report.unchecked(TOPIC, "not compared with the agent at " + agent.address() + ": " + answer.describe());
-            return false;
+        switch (RunningConfig.ask(agent)) {
+            case Ok(RunningConfig running) -> compare(running);
+            case Failed<?> failure when failure.isTokenDenied() -> compareWithoutToken(agent, api.hasToken());
+            case Failed<?> failure -> {
+                report.unchecked(
+                        TOPIC, "not compared with the agent at " + agent.address() + ": " + failure.describe());
+                return false;
+            }
         }
         files.checkThatConsulWouldStart();
         findings.losses().forEach(loss -> report.problem(TOPIC, loss));
@@ -160,14 +162,15 @@ final class MoveExam {
 
     /// @param hadToken whether the denied request had one
     private void compareWithoutToken(ConsulClient agent, boolean hadToken) {
-        ApiAnswer<String> datacenter = new DatacenterClient(agent).name();
-        datacenter.toOptional().ifPresent(identity::compareDatacenter);
+        String uncompared = "role, node name and id, whose data it is, addresses, TLS and gossip encryption";
+        switch (new DatacenterClient(agent).name()) {
+            case Ok(String datacenter) -> identity.compareDatacenter(datacenter);
+            case Failed<?> _ -> uncompared = "datacenter, " + uncompared;
+        }
         identity.compareByData();
         security.compareAclsByDenial(hadToken);
         findings.notCompared()
-                .add(
-                        (datacenter instanceof ApiAnswer.Ok ? "" : "datacenter, ")
-                                + "role, node name and id, whose data it is, addresses, TLS and gossip encryption, since the"
-                                + " agent has ACLs: set CONSUL_HTTP_TOKEN to a token with agent_prefix \"\" { policy = \"read\" }");
+                .add(uncompared + ", since the agent has ACLs: set CONSUL_HTTP_TOKEN to a token with "
+                        + AclRule.AGENT_READ.text());
     }
 }

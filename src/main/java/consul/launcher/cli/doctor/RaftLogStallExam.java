@@ -1,6 +1,7 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.time.Sleeper;
 import consul.launcher.watch.raftlog.RaftLogStallProbe;
 import consul.launcher.watch.raftlog.RaftLogStallProbe.Progress;
@@ -28,15 +29,17 @@ record RaftLogStallExam(RaftLogStallProbe probe, InstantSource clock, Sleeper sl
     }
 
     private ApiAnswer<Progress> watch() {
-        ApiAnswer<Progress> answer = probe.observe(clock.instant());
         try {
-            while (answer instanceof ApiAnswer.Ok(Progress progress) && progress == Progress.BEHIND) {
+            while (true) {
+                ApiAnswer<Progress> answer = probe.observe(clock.instant());
+                if (!(answer instanceof Ok(Progress progress)) || progress != Progress.BEHIND) {
+                    return answer;
+                }
                 sleeper.sleep(PAUSE);
-                answer = probe.observe(clock.instant());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return new Ok<>(Progress.BEHIND);
         }
-        return answer;
     }
 }

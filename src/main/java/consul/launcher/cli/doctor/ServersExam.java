@@ -24,8 +24,7 @@ record ServersExam(List<Member> servers, DoctorReport report) {
     ///
     /// @return whether there are such servers
     boolean checkBootstrapMode(ConsulClient agent) {
-        Optional<Problem> found =
-                FormationRule.separateBootstraps(servers, () -> agent.peers().toOptional());
+        Optional<Problem> found = FormationRule.separateBootstraps(servers, agent::peers);
         found.ifPresent(problem -> report.problem("servers", problem));
         return found.isPresent();
     }

@@ -47,7 +47,10 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
     private void checkTokens(List<Service> stored) {
         Map<String, List<Service>> byToken = stored.stream().collect(Collectors.groupingBy(Service::token));
         byToken.forEach((token, services) -> {
-            if (new AclClient(agent).knows(token) instanceof ApiAnswer.Ok(Boolean isKnown) && !isKnown) {
+            if (!(new AclClient(agent).knows(token) instanceof ApiAnswer.Ok(Boolean isKnown))) {
+                return;
+            }
+            if (!isKnown) {
                 report.problem(
                         TOPIC,
                         "the cluster doesn't know the token of " + services + ", so the catalog gets no change",
@@ -59,7 +62,10 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
     /// A definition in the configuration may have a token, which the API doesn't show.
     private void warnOfServicesWithoutToken(List<Service> withToken) {
         var catalog = new CatalogClient(agent, CatalogClient.Token.LAUNCHER);
-        Set<String> ids = new TreeSet<>(catalog.localServices().toOptional().orElse(Set.of()));
+        if (!(catalog.localServices() instanceof ApiAnswer.Ok(Set<String> all))) {
+            return;
+        }
+        Set<String> ids = new TreeSet<>(all);
         withToken.forEach(service -> ids.remove(service.id()));
         if (!ids.isEmpty()) {
             report.warning(

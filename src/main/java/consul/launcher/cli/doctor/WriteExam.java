@@ -71,11 +71,14 @@ final class WriteExam {
 
     private void reportOutage(String leader) {
         ApiAnswer<Voters> voters = new VoterProgress().judge(agent, /* mayWait= */ () -> true);
-        var outage = new WriteOutage(leader, voters.toOptional().orElse(Voters.UNKNOWN));
+        var outage = new WriteOutage(leader, Voters.of(voters));
         report.problem(TOPIC, outage.describe(), outage.firstStep() + "; " + RUNBOOK);
     }
 
     private String nameOf(String leader) {
-        return Member.nameAt(leader, agent.servers().toOptional().orElse(List.of()));
+        return switch (agent.servers()) {
+            case Ok(List<Member> servers) -> Member.nameAt(leader, servers);
+            case Failed<?> _ -> leader;
+        };
     }
 }

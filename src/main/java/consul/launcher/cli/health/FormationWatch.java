@@ -1,6 +1,8 @@
 package consul.launcher.cli.health;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.start.context.LauncherContext;
@@ -49,9 +51,11 @@ final class FormationWatch {
         pause = new Deadline(PAUSE);
         // Consul may log each denial.
         isOver = answer instanceof ApiAnswer.Denied || answer.equals(FormationProbe.NO_FIRST_START);
-        latest = answer.toOptional()
-                .orElse(Optional.empty())
-                .flatMap(facts -> new FormationRule(facts).cause())
-                .map(FormationCause::problem);
+        latest = switch (answer) {
+            case Ok(Optional<FormationFacts> found) ->
+                found.flatMap(facts -> new FormationRule(facts).cause()).map(FormationCause::problem);
+            // `wait` then names no cause.
+            case Failed<?> _ -> Optional.empty();
+        };
     }
 }

@@ -1,6 +1,8 @@
 package consul.launcher.cli.health;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.servers.ServerAnswers;
@@ -10,6 +12,7 @@ import consul.launcher.start.context.TargetAgent;
 import consul.launcher.watch.status.MissingVoters;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Finds the [MissingVoters] for `status`, `doctor` and `recovery status`.
 public record OutageSurvey(TargetAgent target) {
@@ -34,11 +37,10 @@ public record OutageSurvey(TargetAgent target) {
     }
 
     public Leader leader() {
-        return agent().map(
-                        agent -> new Deadline(SHORT_TIMEOUT).ask(agent::leader).join())
-                .flatMap(ApiAnswer::toOptional)
-                .map(address -> address.isEmpty() ? Leader.NONE : Leader.KNOWN)
-                .orElse(Leader.NO_ANSWER);
+        return switch (askBriefly(ConsulClient::leader)) {
+            case Ok(String address) -> address.isEmpty() ? Leader.NONE : Leader.KNOWN;
+            case Failed<?> _ -> Leader.NO_ANSWER;
+        };
     }
 
     public Optional<ServerAnswers> answers() {
@@ -61,10 +63,18 @@ public record OutageSurvey(TargetAgent target) {
 
     /// Consul leaves out the members that the token may not read, although they may be alive.
     private boolean mayHideMembers() {
-        return agent().map(agent ->
-                        new Deadline(SHORT_TIMEOUT).ask(agent::mayHideMembers).join())
-                .flatMap(ApiAnswer::toOptional)
-                .orElse(false);
+        return switch (askBriefly(ConsulClient::mayHideMembers)) {
+            case Ok(Boolean mayHide) -> mayHide;
+            // Without a leader Consul often can't check a token, and an outage must still be explained.
+            case Failed<?> _ -> false;
+        };
+    }
+
+    private <T> ApiAnswer<T> askBriefly(Function<ConsulClient, ApiAnswer<T>> request) {
+        return agent().map(agent -> new Deadline(SHORT_TIMEOUT)
+                        .ask(() -> request.apply(agent))
+                        .join())
+                .orElse(new ApiAnswer.Unreachable<>("the settings of the agent's API are wrong", /* sent= */ false));
     }
 
     /// Empty if the settings of its API are wrong.

@@ -1,6 +1,7 @@
 package consul.launcher.cli.health;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.tls.TlsException;
@@ -69,7 +70,9 @@ public final class ReadyCommand implements Callable<Integer> {
     }
 
     private static Optional<String> problemOfVote(ConsulClient agent) {
-        ApiAnswer<Optional<String>> vote = ConditionProbe.problemOfVote(agent);
-        return vote.toOptional().orElseGet(() -> Optional.of(vote.describe()));
+        return switch (ConditionProbe.problemOfVote(agent)) {
+            case Ok(Optional<String> problem) -> problem;
+            case Failed<?> failure -> Optional.of(failure.describe());
+        };
     }
 }

@@ -1,5 +1,7 @@
 package consul.launcher.cli.recovery;
 
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.cli.health.FormationSurvey;
@@ -90,12 +92,16 @@ final class RecoveryConsole {
     }
 
     private String withoutLeader(Optional<MissingVoters> voters, Optional<OutageReport> report, boolean makesPlans) {
-        Optional<FormationFacts> first = Optional.empty();
-        if (voters.isEmpty()) {
-            first = new FormationSurvey(target).take().toOptional().orElse(Optional.empty());
-        }
-        return first.flatMap(facts -> text.firstStart(facts, report))
-                .orElseGet(() -> text.outage(voters, report, makesPlans));
+        Optional<String> firstStart = voters.isEmpty() ? ofFirstStart(report) : Optional.empty();
+        return firstStart.orElseGet(() -> text.outage(voters, report, makesPlans));
+    }
+
+    private Optional<String> ofFirstStart(Optional<OutageReport> report) {
+        return switch (new FormationSurvey(target).take()) {
+            case Ok(Optional<FormationFacts> found) -> found.flatMap(facts -> text.firstStart(facts, report));
+            // The steps for an outage do no harm at a first start.
+            case Failed<?> _ -> Optional.empty();
+        };
     }
 
     private String withoutReport(Leader leader, boolean makesPlans) throws IOException {

@@ -55,7 +55,10 @@ final class ProtectionSurvey {
 
     /// @param recoveryBlockers checks what would block a recovery, and observes the deadline itself
     void askCluster(ApiAnswer<String> leader, Supplier<ApiAnswer<Observation>> recoveryBlockers) {
-        isLeaderless = leader.equals(new ApiAnswer.Ok<>(""));
+        isLeaderless = switch (leader) {
+            case Ok(String address) -> address.isEmpty();
+            case Failed<?> _ -> false;
+        };
         if (isLeaderless) {
             return;
         }
@@ -67,7 +70,7 @@ final class ProtectionSurvey {
                     () -> leader.then(_ -> recoveryBlockers.get()).map(Optional::of);
             pending.add(new Pending(Protection.RECOVERY, Deadline.inBackground(question)));
         }
-        if (leader.toOptional().isEmpty()) {
+        if (leader instanceof Failed) {
             return;
         }
         if (setup.agent().asksForSnapshots()) {
@@ -96,13 +99,16 @@ final class ProtectionSurvey {
     Protections await() {
         Observations observed = setup.observed();
         for (Pending question : pending) {
-            Optional<Observation> seen = question.answer().join().toOptional().orElse(Optional.empty());
-            observed = observed.with(seen.stream().toList());
+            switch (question.answer().join()) {
+                case Ok(Optional<Observation> seen) ->
+                    observed = observed.with(seen.stream().toList());
+                // Its protection becomes unknown below.
+                case Failed<?> _ -> {}
+            }
         }
         Protections states = ProtectionRules.decide(setup.agent(), observed);
         for (Pending question : pending) {
-            ApiAnswer<?> answer = question.answer().join();
-            if (answer.toOptional().isEmpty()) {
+            if (question.answer().join() instanceof Failed<?> answer) {
                 var unknown = answer.isLate() ? ProtectionState.LATE : ProtectionState.unknown(answer.describe());
                 states = states.withUnknown(question.protection(), unknown);
             }

@@ -1,6 +1,8 @@
 package consul.launcher.cli.status;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
@@ -25,6 +27,7 @@ import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.context.RunningSetup;
 import consul.launcher.start.context.TargetAgent;
+import consul.launcher.watch.health.AgentObservation;
 import consul.launcher.watch.protection.Protections;
 import consul.launcher.watch.status.AlarmFacts;
 import consul.launcher.watch.status.AlarmFactsProbe;
@@ -98,7 +101,7 @@ final class StatusSurvey {
         }
 
         ApiAnswer<String> leader = pendingLeader.join();
-        String leaderAddress = leader.toOptional().orElse("");
+        String leaderAddress = AgentObservation.of(leader).knownLeader().orElse("");
         protections.askCluster(leader, () -> coverage(servers));
         CompletableFuture<Optional<String>> otherCluster =
                 Deadline.inBackground(() -> new ForeignServers(agent, servers.join(), deadline).describe());
@@ -115,14 +118,14 @@ final class StatusSurvey {
         noteIfLate(Question.LEADER, leader.isLate());
         noteIfLate(Question.WRITE, write instanceof WriteResult.Late);
         noteIfLate(Question.MEMBERS, answers.members().isLate());
-        boolean hasFailed = leader.toOptional().isEmpty() && !leader.isLate();
+        boolean hasFailed = leader instanceof Failed && !leader.isLate();
         Protections states = protections.await();
         boolean isServer = setup.agent().isServer() && !answers.isFromClientWithoutAccess();
         return new ClusterStatus(
                 write.isOutage() ? probe.withoutLeader() : vitals,
                 ServerTable.of(answers, leaderAddress, expectedServers()),
-                voters.join().toOptional().orElse(Voters.UNKNOWN),
-                answers.members().toOptional().map(StatusSurvey::clients),
+                Voters.of(voters.join()),
+                clients(answers.members()),
                 states,
                 settings.recovery().mode() != RecoveryMode.OFF && isServer,
                 setup.variablesWithoutEffect(),
@@ -167,13 +170,14 @@ final class StatusSurvey {
 
     private AlarmFacts vitalsWithLeader(AlarmFactsProbe probe, CompletableFuture<ApiAnswer<Voters>> pendingVoters) {
         var pendingMinQuorum = deadline.ask(() -> new ApiAnswer.Ok<>(probe.excessMinQuorum()));
-        ApiAnswer<Optional<Integer>> tolerance = pendingVoters.join().map(Voters::failureTolerance);
+        ApiAnswer<Voters> voters = pendingVoters.join();
         ApiAnswer<Optional<MinQuorum>> minQuorum = pendingMinQuorum.join();
-        noteIfLate(Question.TOLERANCE, tolerance.isLate() || minQuorum.isLate());
-        return probe.withLeader(
-                tolerance.toOptional().orElse(Optional.empty()),
-                /* snapshotOverdue= */ Optional.empty(),
-                minQuorum.toOptional().orElse(Optional.empty()));
+        noteIfLate(Question.TOLERANCE, voters.isLate() || minQuorum.isLate());
+        Optional<MinQuorum> excess = switch (minQuorum) {
+            case Ok(Optional<MinQuorum> found) -> found;
+            case Failed<?> _ -> Optional.empty();
+        };
+        return probe.withLeader(Voters.of(voters).failureTolerance(), /* snapshotOverdue= */ Optional.empty(), excess);
     }
 
     private void noteIfLate(Question question, boolean isLate) {
@@ -189,8 +193,13 @@ final class StatusSurvey {
         return new Ec2Client(settings, context::region, _ -> {}).tagged(EC2_LIMIT);
     }
 
-    private static Clients clients(List<Member> members) {
-        return new Clients(countClients(members, Member.Status.ALIVE), countClients(members, Member.Status.FAILED));
+    private static Optional<Clients> clients(ApiAnswer<List<Member>> members) {
+        return switch (members) {
+            case Ok(List<Member> all) ->
+                Optional.of(
+                        new Clients(countClients(all, Member.Status.ALIVE), countClients(all, Member.Status.FAILED)));
+            case Failed<?> _ -> Optional.empty();
+        };
     }
 
     private static long countClients(List<Member> members, Member.Status status) {

@@ -2,6 +2,8 @@ package consul.launcher.operator.acl;
 
 import consul.launcher.agent.api.AclClient;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.common.log.Log;
@@ -117,12 +119,12 @@ public final class TokenTask implements Task {
     }
 
     private static <T> T value(ApiAnswer<T> answer) throws IOException {
-        if (answer instanceof ApiAnswer.Ok(T value)) {
-            return value;
-        }
-        if (answer.isTokenDenied()) {
-            throw new IOException("the cluster doesn't accept CONSUL_ACL_MANAGEMENT_TOKEN as a management token");
-        }
-        throw new IOException(answer.describe());
+        return switch (answer) {
+            case Ok(T value) -> value;
+            case Failed<T> failure
+            when failure.isTokenDenied() ->
+                throw new IOException("the cluster doesn't accept CONSUL_ACL_MANAGEMENT_TOKEN as a management token");
+            case Failed<T> failure -> throw new IOException(failure.describe());
+        };
     }
 }

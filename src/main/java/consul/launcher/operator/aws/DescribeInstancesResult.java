@@ -23,31 +23,23 @@ public sealed interface DescribeInstancesResult permits DescribeInstancesResult.
             all.forEach(instance -> states.putIfAbsent(instance.id(), instance.state()));
             return Collections.unmodifiableMap(states);
         }
-    }
 
-    /// None after a failure.
-    default List<Ec2Instance> instancesOrNone() {
-        return this instanceof Instances found ? found.all() : List.of();
-    }
-
-    /// The account of these instances; empty unless the answer shows them all in the same one.
-    default Optional<String> accountOf(Set<String> ids) {
-        Map<String, String> accounts = new HashMap<>();
-        for (Ec2Instance instance : instancesOrNone()) {
-            if (ids.contains(instance.id())) {
-                instance.account().ifPresent(account -> accounts.put(instance.id(), account));
+        /// The account of these instances; empty unless the answer shows them all in the same one.
+        public Optional<String> accountOf(Set<String> ids) {
+            Map<String, String> accounts = new HashMap<>();
+            for (Ec2Instance instance : all) {
+                if (ids.contains(instance.id())) {
+                    instance.account().ifPresent(account -> accounts.put(instance.id(), account));
+                }
             }
+            Set<String> distinct = Set.copyOf(accounts.values());
+            boolean isOne = accounts.size() == ids.size() && distinct.size() == 1;
+            return isOne ? distinct.stream().findAny() : Optional.empty();
         }
-        Set<String> distinct = Set.copyOf(accounts.values());
-        boolean isOne = accounts.size() == ids.size() && distinct.size() == 1;
-        return isOne ? distinct.stream().findAny() : Optional.empty();
-    }
 
-    /// The state of an instance; empty if that isn't in the answer.
-    default Optional<State> state(String id) {
-        if (this instanceof Instances found) {
-            return Optional.ofNullable(found.states().get(id));
+        /// The state of an instance; empty if that isn't in the answer.
+        public Optional<State> state(String id) {
+            return Optional.ofNullable(states.get(id));
         }
-        return Optional.empty();
     }
 }

@@ -3,7 +3,7 @@ package consul.launcher.operator.blockers;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.MemberIndex;
@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The instances with the servers' tag that wouldn't answer in an outage. Their disks may hold raft data, so they block
-/// a recovery and a restore. There are none if EC2 hasn't answered.
-public record BlockingInstances(DescribeInstancesResult tagged) {
+/// a recovery and a restore.
+public record BlockingInstances(Instances tagged) {
 
     public Optional<Problem> stopped() {
         return problem(
@@ -35,7 +35,7 @@ public record BlockingInstances(DescribeInstancesResult tagged) {
     }
 
     private Optional<Problem> problem(String what, Predicate<Ec2Instance> blocks, String remedy) {
-        List<String> ids = tagged.instancesOrNone().stream()
+        List<String> ids = tagged.all().stream()
                 .filter(blocks)
                 .map(Ec2Instance::id)
                 .sorted()

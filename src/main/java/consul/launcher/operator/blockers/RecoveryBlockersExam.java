@@ -1,6 +1,8 @@
 package consul.launcher.operator.blockers;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
@@ -11,7 +13,9 @@ import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.ledger.RecoveryLedger;
 import consul.launcher.operator.ledger.ServerInstances;
 import java.util.ArrayList;
@@ -49,8 +53,18 @@ public record RecoveryBlockersExam(ServerAnswers answers, Agents agents, Deadlin
                 .toList();
         var survey = new ServerSurvey(self, servers, answers.reports());
         ApiAnswer<List<Problem>> gaps = gaps(survey);
-        List<Problem> problems = new ArrayList<>(gaps.toOptional().orElse(List.of()));
-        survey.instancesWithoutAgent(agents, tagged.get(), all).ifPresent(problems::add);
+        List<Problem> problems = new ArrayList<>();
+        switch (gaps) {
+            case Ok(List<Problem> found) -> problems.addAll(found);
+            // The failure is the result, unless there is another problem.
+            case Failed<?> _ -> {}
+        }
+        switch (tagged.get()) {
+            case Instances found ->
+                survey.instancesWithoutAgent(agents, found, all).ifPresent(problems::add);
+            // The search by tag is a prerequisite of its own, whose failure `doctor` and the launcher report.
+            case AwsFailure _ -> {}
+        }
         if (!problems.isEmpty()) {
             return new ApiAnswer.Ok<>(problems);
         }

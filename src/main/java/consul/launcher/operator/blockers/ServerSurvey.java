@@ -1,11 +1,11 @@
 package consul.launcher.operator.blockers;
 
-import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.cluster.OtherDatacenters;
 import consul.launcher.operator.ledger.AnswerIndex;
 import consul.launcher.operator.ledger.RecoveryLedger;
@@ -31,16 +31,15 @@ public record ServerSurvey(AgentReport self, List<Member> members, List<AgentRep
                 .map(Member::address)
                 .toList();
         List<AgentReport> answers = new ArrayList<>(List.of(self));
-        for (ApiAnswer<AgentReport> answer : agents.ask(addresses, LIMIT).values()) {
-            answer.toOptional().ifPresent(answers::add);
-        }
+        answers.addAll(
+                ConsulAgents.ofThoseThatAnswer(agents.ask(addresses, LIMIT)).values());
         return new ServerSurvey(self, members, answers);
     }
 
     /// Names the tagged instances that run an agent neither of this cluster nor of another datacenter.
     ///
     /// @param pool the whole gossip pool
-    public Optional<Problem> instancesWithoutAgent(Agents agents, DescribeInstancesResult tagged, List<Member> pool) {
+    public Optional<Problem> instancesWithoutAgent(Agents agents, Instances tagged, List<Member> pool) {
         var others = new OtherDatacenters(agents, Optional.of(self));
         return new BlockingInstances(others.leaveOut(tagged, pool, LIMIT)).withoutAgent(pool, answers);
     }

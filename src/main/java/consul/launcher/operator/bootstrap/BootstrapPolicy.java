@@ -232,17 +232,19 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
         if (Ec2Answers.trusted(facts.ec2().tagged(), facts.instanceId()).isPresent()) {
             return new Decision.Do<>(new Permit(givenUp));
         }
-        String detail = "its answer doesn't show " + facts.instanceId() + " running with the tag";
-        if (facts.ec2().tagged() instanceof AwsFailure failure) {
-            detail = failure.detail();
-        }
+        String detail = switch (facts.ec2().tagged()) {
+            case Instances _ -> "its answer doesn't show " + facts.instanceId() + " running with the tag";
+            case AwsFailure failure -> failure.detail();
+        };
         if (facts.ledger().listed().isPresent()) {
             return new Decision.Blocked<>(Reason.EC2, List.of(), detail);
         }
         Duration patience = patienceWithEc2();
         if (hasWaited(patience)) {
-            boolean hasAnswered = facts.ec2().tagged() instanceof Instances;
-            String missing = hasAnswered ? "EC2 that shows this instance with the tag" : "EC2 (" + detail + ")";
+            String missing = switch (facts.ec2().tagged()) {
+                case Instances _ -> "EC2 that shows this instance with the tag";
+                case AwsFailure _ -> "EC2 (" + detail + ")";
+            };
             return new Decision.Do<>(new Permit(Set.of(missing)));
         }
         String why = "EC2 is waited for up to " + patience.toMinutes() + " minutes";
@@ -253,7 +255,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
         if (!goal.canAskEc2()) {
             return Duration.ZERO;
         }
-        if (goal.joinsOtherTag() && facts.ec2().tagged() instanceof Instances) {
+        if (goal.joinsOtherTag() && !(facts.ec2().tagged() instanceof AwsFailure)) {
             // This instance lacks the launcher's tag.
             return Duration.ZERO;
         }
@@ -272,7 +274,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
     }
 
     private List<Ec2Instance> tagged() {
-        return facts.ec2().tagged().instancesOrNone();
+        return facts.ec2().namedByTag();
     }
 
     private boolean hasWaited(Duration duration) {

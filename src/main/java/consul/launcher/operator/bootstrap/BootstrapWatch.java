@@ -1,7 +1,9 @@
 package consul.launcher.operator.bootstrap;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.api.PeerList;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.BootstrapReport.Cause;
 import consul.launcher.agent.data.BootstrapReport.Wait;
@@ -150,13 +152,18 @@ public final class BootstrapWatch {
 
     /// EC2 is asked less and less often, but at once when a server has joined.
     private boolean isPollDue() {
-        if (evidence.hadNoRaftData()
-                && observer.agents().servers() instanceof ApiAnswer.Ok(List<Member> servers)
-                && countAlive(servers) > aliveServers) {
+        if (evidence.hadNoRaftData() && hasServerJoined()) {
             polls = 0;
             return true;
         }
         return !now().isBefore(nextPoll);
+    }
+
+    private boolean hasServerJoined() {
+        return switch (observer.agents().servers()) {
+            case Ok(List<Member> servers) -> countAlive(servers) > aliveServers;
+            case Failed<?> _ -> false;
+        };
     }
 
     private static long countAlive(List<Member> servers) {
@@ -164,7 +171,7 @@ public final class BootstrapWatch {
     }
 
     private boolean hasNoPeers() {
-        return observer.agents().peers() instanceof ApiAnswer.Ok(List<String> peers) && peers.isEmpty();
+        return PeerList.of(observer.agents().peers()) == PeerList.EMPTY;
     }
 
     /// Probes the servers in gossip and the instances with the tag that have given no report.
@@ -174,7 +181,7 @@ public final class BootstrapWatch {
         Set<String> addresses = new TreeSet<>();
         facts.members().stream().filter(Member::isLiveServer).forEach(member -> addresses.add(member.address()));
         addresses.removeAll(answered);
-        facts.ec2().tagged().instancesOrNone().stream()
+        facts.ec2().namedByTag().stream()
                 .filter(instance -> !instance.isAtAny(answered))
                 .forEach(instance -> instance.primaryAddress().ifPresent(addresses::add));
         int port = facts.self().map(self -> Member.port(self.address())).orElse(RPC_PORT);

@@ -1,6 +1,8 @@
 package consul.launcher.operator.cluster;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
@@ -67,7 +69,10 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
         Set<String> ids = new TreeSet<>(knownInstances);
         ids.addAll(further);
         ids.add(instanceId);
-        tagged.instancesOrNone().forEach(instance -> ids.add(instance.id()));
+        switch (tagged) {
+            case Instances found -> found.all().forEach(instance -> ids.add(instance.id()));
+            case AwsFailure _ -> {}
+        }
         own.servers().forEach(server -> ids.add(server.name()));
         // EC2 refuses a whole request for one malformed id.
         ids.removeIf(name -> !InstanceId.isOne(name));
@@ -109,23 +114,31 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
         Map<String, String> others = namesByAddress(own, round);
         Instant end = clock.instant().plus(limits.agents());
         Map<String, ApiAnswer<AgentReport>> replies = new HashMap<>(agents.ask(others.keySet(), limits.agents()));
-        Set<String> foreign = new OtherDatacenters(agents, own.self().toOptional())
-                .among(replies, Duration.between(clock.instant(), end));
+        Set<String> foreign =
+                new OtherDatacenters(agents, own.report()).among(replies, Duration.between(clock.instant(), end));
         replies.keySet().removeAll(foreign);
-        Ec2Answers ownRound =
-                new Ec2Answers(round.at(), round.byId(), OtherDatacenters.without(round.tagged(), foreign));
+        Ec2Answers ownRound = new Ec2Answers(round.at(), round.byId(), without(round.tagged(), foreign));
 
         List<AgentReport> answers = new ArrayList<>();
         List<Refusal> refusals = new ArrayList<>(own.refusals());
         replies.forEach((address, answer) -> {
-            if (answer instanceof ApiAnswer.Ok(AgentReport report)) {
-                answers.add(report);
-            } else if (answer instanceof ApiAnswer.Denied(String rule, var _)) {
-                refusals.add(new Refusal(others.getOrDefault(address, address), rule));
+            switch (answer) {
+                case Ok(AgentReport report) -> answers.add(report);
+                case ApiAnswer.Denied(String rule, var _) ->
+                    refusals.add(new Refusal(others.getOrDefault(address, address), rule));
+                // An agent without an answer counts as one that may hold data.
+                case Failed<?> _ -> {}
             }
         });
         return new ClusterFacts(
                 clock.instant(), instanceId, own, ownRound, oneOfEachOtherAgent(answers, own), refusals);
+    }
+
+    private static DescribeInstancesResult without(DescribeInstancesResult tagged, Set<String> addresses) {
+        return switch (tagged) {
+            case Instances found -> OtherDatacenters.without(found, addresses);
+            case AwsFailure failure -> failure;
+        };
     }
 
     /// An agent answers twice if EC2 and gossip have different addresses of it, as on dual stack. It is asked at both,
@@ -135,14 +148,14 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
         for (AgentReport answer : answers) {
             byAuthor.merge(answer.author(), answer, BinaryOperator.minBy(LEADER_THEN_BEST_LOG));
         }
-        own.self().toOptional().ifPresent(self -> byAuthor.remove(self.author()));
+        own.report().ifPresent(self -> byAuthor.remove(self.author()));
         return List.copyOf(byAuthor.values());
     }
 
     /// The tagged instances and the servers that are alive in gossip, without this one.
     private Map<String, String> namesByAddress(LocalAgentAnswers own, Ec2Answers round) {
         Map<String, String> names = new TreeMap<>();
-        for (Ec2Instance instance : round.tagged().instancesOrNone()) {
+        for (Ec2Instance instance : round.namedByTag()) {
             if (instance.primaryAddress().isPresent() && !instance.id().equals(instanceId)) {
                 names.put(instance.primaryAddress().get(), instance.id());
             }
@@ -152,9 +165,7 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
                 names.put(server.address(), server.name());
             }
         }
-        if (own.self() instanceof ApiAnswer.Ok(AgentReport self)) {
-            names.remove(Member.host(self.address()));
-        }
+        own.report().ifPresent(self -> names.remove(Member.host(self.address())));
         return names;
     }
 }

@@ -1,9 +1,12 @@
 package consul.launcher.operator.cluster;
 
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
+import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// What EC2 answered in one poll of the cluster.
@@ -17,9 +20,18 @@ public record Ec2Answers(Instant at, DescribeInstancesResult byId, DescribeInsta
     /// The instances of an answer, if that answer shows this instance as running. Any other answer may come from
     /// another account or region.
     public static Optional<Instances> trusted(DescribeInstancesResult result, String ownId) {
-        return result instanceof Instances found
-                        && found.state(ownId).filter(State.RUNNING::equals).isPresent()
-                ? Optional.of(found)
-                : Optional.empty();
+        return switch (result) {
+            case Instances found when found.state(ownId).equals(Optional.of(State.RUNNING)) -> Optional.of(found);
+            case Instances _, AwsFailure _ -> Optional.empty();
+        };
+    }
+
+    /// The tagged instances that can be named, so as to ask them. There are none after a failure, so the policies check
+    /// that the answer is [#trusted] before they conclude that there is no other.
+    public List<Ec2Instance> namedByTag() {
+        return switch (tagged) {
+            case Instances found -> found.all();
+            case AwsFailure _ -> List.of();
+        };
     }
 }

@@ -1,10 +1,11 @@
 package consul.launcher.operator.cluster;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
-import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import java.time.Duration;
@@ -30,10 +31,11 @@ public record OtherDatacenters(Agents agents, Optional<AgentReport> self) {
         Map<String, String> datacenters = new HashMap<>();
         Set<String> refusing = new HashSet<>();
         answers.forEach((address, answer) -> {
-            if (answer instanceof ApiAnswer.Ok(AgentReport report)) {
-                datacenters.put(address, report.agent().datacenter());
-            } else if (!(answer instanceof ApiAnswer.Unreachable)) {
-                refusing.add(address);
+            switch (answer) {
+                case Ok(AgentReport report) ->
+                    datacenters.put(address, report.agent().datacenter());
+                case ApiAnswer.Unreachable<?> _ -> {}
+                case Failed<?> _ -> refusing.add(address);
             }
         });
         datacenters.putAll(agents.datacenters(refusing, within));
@@ -41,12 +43,10 @@ public record OtherDatacenters(Agents agents, Optional<AgentReport> self) {
     }
 
     /// Asks the running instances that gossip doesn't show, and leaves out those of other datacenters.
-    public DescribeInstancesResult leaveOut(DescribeInstancesResult tagged, List<Member> members, Duration within) {
-        if (!(tagged instanceof Instances found)) {
-            return tagged;
-        }
+    public Instances leaveOut(Instances tagged, List<Member> members, Duration within) {
+
         MemberIndex inGossip = MemberIndex.ofAlive(members);
-        List<String> addresses = found.all().stream()
+        List<String> addresses = tagged.all().stream()
                 .filter(instance -> isRunning(instance) && !inGossip.has(instance))
                 .flatMap(instance -> instance.primaryAddress().stream())
                 .toList();
@@ -54,11 +54,9 @@ public record OtherDatacenters(Agents agents, Optional<AgentReport> self) {
     }
 
     /// Without the instances that run at these addresses.
-    static DescribeInstancesResult without(DescribeInstancesResult tagged, Set<String> addresses) {
-        if (!(tagged instanceof Instances found)) {
-            return tagged;
-        }
-        return new Instances(found.all().stream()
+    static Instances without(Instances tagged, Set<String> addresses) {
+
+        return new Instances(tagged.all().stream()
                 .filter(instance -> !runsAtAny(instance, addresses))
                 .toList());
     }
@@ -76,13 +74,12 @@ public record OtherDatacenters(Agents agents, Optional<AgentReport> self) {
         if (datacenters.isEmpty()) {
             return Set.of();
         }
-        Optional<String> own = self.map(report -> report.agent().datacenter())
-                .or(() -> agents.datacenter().toOptional());
-        if (own.isEmpty()) {
+        ApiAnswer<String> name = self.isPresent() ? new Ok<>(self.get().agent().datacenter()) : agents.datacenter();
+        if (!(name instanceof Ok(String own))) {
             return Set.of();
         }
         Set<String> addresses = new HashSet<>(datacenters.keySet());
-        addresses.removeIf(address -> own.get().equals(datacenters.get(address)));
+        addresses.removeIf(address -> own.equals(datacenters.get(address)));
         return Collections.unmodifiableSet(addresses);
     }
 }

@@ -65,7 +65,7 @@ public final class AllAccountedFor {
     public Set<String> silentInstances() {
         Set<String> instances = new TreeSet<>();
         raftIds.forEach(raftId -> instances.addAll(liveness.namesOf(raftId)));
-        for (Ec2Instance instance : facts.ec2().tagged().instancesOrNone()) {
+        for (Ec2Instance instance : facts.ec2().namedByTag()) {
             if (hasAnsweredWithoutId(instance)) {
                 instances.remove(instance.id());
             } else {

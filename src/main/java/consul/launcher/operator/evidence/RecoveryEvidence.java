@@ -2,8 +2,9 @@ package consul.launcher.operator.evidence;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
-import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.NodeIdMark;
 import consul.launcher.agent.servers.AgentReport;
@@ -58,10 +59,16 @@ public final class RecoveryEvidence {
 
     /// Asks the local agent whether it knows a leader.
     public boolean pollLeader() {
-        String leader = observer.agents().leader().toOptional().orElse("");
+        ApiAnswer<String> answer = observer.agents().leader();
         sightings.polled(observer.clock().instant());
-        sightings.add(observer.instanceId(), leader, observer.clock().instant());
-        return !leader.isEmpty();
+        return switch (answer) {
+            case Ok(String leader) -> {
+                sightings.add(observer.instanceId(), leader, observer.clock().instant());
+                yield !leader.isEmpty();
+            }
+            // No plan follows from that: it needs this agent's report, and the proven death of a majority.
+            case Failed<?> _ -> false;
+        };
     }
 
     public LocalAgentAnswers askLocalAgent() {
@@ -75,20 +82,19 @@ public final class RecoveryEvidence {
 
     /// Whether the local agent had no raft state at its last answer.
     public boolean hadNoRaftData() {
-        return own.self() instanceof ApiAnswer.Ok(AgentReport self)
-                && self.raft().hasNoData();
+        return own.report().filter(self -> self.raft().hasNoData()).isPresent();
     }
 
     /// As [#hadNoRaftData], but also true for a server that has just bootstrapped.
     public boolean beganWithoutRaftData() {
-        return own.self() instanceof ApiAnswer.Ok(AgentReport self)
-                && (self.raft().hasNoData() || self.agent().meta().containsKey(AgentSelf.EMPTY_SINCE));
+        return own.report()
+                .filter(self -> self.raft().hasNoData() || self.agent().meta().containsKey(AgentSelf.EMPTY_SINCE))
+                .isPresent();
     }
 
     /// Whether the local agent has heard from a leader since its start. Until then it hasn't applied its log.
     public boolean hasHadLeader() {
-        return own.self() instanceof ApiAnswer.Ok(AgentReport self)
-                && self.raft().lastContact().isPresent();
+        return own.report().flatMap(self -> self.raft().lastContact()).isPresent();
     }
 
     /// @throws IOException if the data directory can't be read
@@ -117,7 +123,7 @@ public final class RecoveryEvidence {
         for (AgentReport answer : seen.answers()) {
             sightings.add(answer.name(), answer.leader(), seen.at());
         }
-        Optional<AgentReport> self = own.self().toOptional();
+        Optional<AgentReport> self = own.report();
         List<Member> servers = own.servers();
         List<AgentReport> allAnswers = new ArrayList<>(seen.answers());
         self.ifPresent(allAnswers::add);
@@ -151,11 +157,9 @@ public final class RecoveryEvidence {
         for (Member server : own.servers()) {
             names.addAll(ledger.get().namesOf(server.id().orElse("")));
         }
-        if (own.self() instanceof ApiAnswer.Ok(AgentReport self)) {
-            for (RaftServer server : self.raft().configuration()) {
-                names.addAll(ledger.get().namesOf(server.id()));
-            }
-        }
+        own.report()
+                .ifPresent(self ->
+                        self.serverIds().forEach(id -> names.addAll(ledger.get().namesOf(id))));
         return names;
     }
 
@@ -165,11 +169,12 @@ public final class RecoveryEvidence {
         if (ledger.get().completeAt().isPresent()) {
             return;
         }
-        if (own.self() instanceof ApiAnswer.Ok(AgentReport self) && self.knows(self.raftId())) {
-            Optional<Instant> made = NodeIdMark.madeAt(files, self.raftId());
-            if (made.isPresent() && !made.get().isAfter(observer.clock().instant())) {
-                ledger.set(ledger.get().complete(made.get()));
-            }
+        if (!(own.self() instanceof Ok(AgentReport self)) || !self.knows(self.raftId())) {
+            return;
+        }
+        Optional<Instant> made = NodeIdMark.madeAt(files, self.raftId());
+        if (made.isPresent() && !made.get().isAfter(observer.clock().instant())) {
+            ledger.set(ledger.get().complete(made.get()));
         }
     }
 }

@@ -29,7 +29,7 @@ final class HookPolicy {
     static Decision<Answer> launching(Voters voters, String ownId, int expected, Duration waited) {
         Optional<Voters.Voter> own = voters.find(ownId);
         if (own.isEmpty()) {
-            return keepWaiting("this server is no voter yet", waited);
+            return launchingWithoutVote(waited);
         }
         if (!own.get().works()) {
             return keepWaiting("this server isn't healthy yet", waited);
@@ -44,12 +44,17 @@ final class HookPolicy {
         return complete("this server is a healthy voter of " + voters.size());
     }
 
+    /// For a server that isn't known to be a voter.
+    static Decision<Answer> launchingWithoutVote(Duration waited) {
+        return keepWaiting("this server is no voter yet", waited);
+    }
+
     /// A blocked restore can outlast the hook, whose default result may be to abandon the instance. The next instance
     /// would only wait for the same.
     static Decision<Answer> launchingWithoutLeader(boolean isRestoreBlocked, Duration waited) {
         return isRestoreBlocked
                 ? complete("this server waits for a restore that is blocked, and so would another instance")
-                : keepWaiting("this server is no voter yet", waited);
+                : launchingWithoutVote(waited);
     }
 
     static Decision<Answer> terminating(Need.Cause cause, boolean isRestoreBlocked, Duration waited) {

@@ -1,11 +1,12 @@
 package consul.launcher.operator.hooks;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
-import consul.launcher.agent.servers.Voters;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.common.protocol.Next;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
@@ -81,16 +82,20 @@ public final class HookTask implements Task {
     }
 
     private Decision<HookPolicy.Answer> decideLaunch(Duration waited) {
-        // Without a leader Consul holds the request for the servers' health, and logs an error.
-        String leader = agent.leader().toOptional().orElse("");
-        if (leader.isEmpty()) {
-            return HookPolicy.launchingWithoutLeader(isRestoreBlocked(), waited);
-        }
-        if (progress.judge(agent, /* mayWait= */ () -> true) instanceof ApiAnswer.Ok(Voters voters)
-                && agent.nodeId() instanceof ApiAnswer.Ok(String ownId)) {
-            return HookPolicy.launching(voters, ownId, expectedServers, waited);
-        }
-        return HookPolicy.launching(Voters.UNKNOWN, "", expectedServers, waited);
+        return switch (agent.leader()) {
+            case Ok(String leader) when !leader.isEmpty() -> decideByVoters(waited);
+            // Without a leader Consul holds the request for the servers' health, and logs an error.
+            case Ok<String> _, Failed<String> _ -> HookPolicy.launchingWithoutLeader(isRestoreBlocked(), waited);
+        };
+    }
+
+    private Decision<HookPolicy.Answer> decideByVoters(Duration waited) {
+        ApiAnswer<Decision<HookPolicy.Answer>> decision = progress.judge(agent, /* mayWait= */ () -> true)
+                .then(voters -> agent.nodeId().map(id -> HookPolicy.launching(voters, id, expectedServers, waited)));
+        return switch (decision) {
+            case Ok(Decision<HookPolicy.Answer> made) -> made;
+            case Failed<?> _ -> HookPolicy.launchingWithoutVote(waited);
+        };
     }
 
     /// Goes by the system's clock, as the time of the report's file does.

@@ -1,6 +1,8 @@
 package consul.launcher.operator.join;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
@@ -96,7 +98,7 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
             switch (answer) {
                 case ApiAnswer.Ok<String> _ -> joined.add(name);
                 case ApiAnswer.Denied<String> _ -> failed.put(name, ": " + answer.describe());
-                default -> failed.put(name, JoinFailure.reason(answer));
+                case Failed<String> _ -> failed.put(name, JoinFailure.reason(answer));
             }
         }
         return new Outcome(joined, failed);
@@ -108,14 +110,18 @@ public record ServerJoiner(ClusterObserver observer, ConsulClient agent, Functio
     }
 
     private boolean isFormerPeer(ConsulClient other, AgentReport self) {
-        return new ConsulAgents(other, opener).self() instanceof ApiAnswer.Ok(AgentReport report)
-                && JoinPolicy.mayReturn(self, report);
+        return switch (new ConsulAgents(other, opener).self()) {
+            case Ok(AgentReport report) -> JoinPolicy.mayReturn(self, report);
+            case Failed<?> _ -> false;
+        };
     }
 
     /// Asks only what needs no token, since a new server doesn't know any yet.
     private static boolean isNewOrPeer(ConsulClient other, AgentReport self) {
-        return other.leader() instanceof ApiAnswer.Ok(String leader)
-                && other.peers() instanceof ApiAnswer.Ok(List<String> peers)
-                && JoinPolicy.mayJoin(self, leader, peers);
+        return switch (other.leader()
+                .then(leader -> other.peers().map(peers -> JoinPolicy.mayJoin(self, leader, peers)))) {
+            case Ok(Boolean mayJoin) -> mayJoin;
+            case Failed<?> _ -> false;
+        };
     }
 }

@@ -54,9 +54,11 @@ public record TagSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<FaultReport> la
     ///
     /// @param ownInstance an empty string if it isn't known
     public static Optional<Observation> missingOwnTag(Tag tag, DescribeInstancesResult result, String ownInstance) {
-        boolean isMissing = result instanceof Instances found
-                && observe(tag, found).holds()
-                && found.state(ownInstance).isEmpty();
+        boolean isMissing = switch (result) {
+            case Instances found ->
+                observe(tag, found).holds() && found.state(ownInstance).isEmpty();
+            case AwsFailure _ -> false;
+        };
         if (!isMissing || ownInstance.isEmpty()) {
             return Optional.empty();
         }

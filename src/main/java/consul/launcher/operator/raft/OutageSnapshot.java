@@ -1,6 +1,7 @@
 package consul.launcher.operator.raft;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.agent.data.DataFiles;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
@@ -34,10 +35,11 @@ public record OutageSnapshot(DataFiles files) {
             var onlyOwner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
             Path partial = Files.createDirectory(data.path().resolve(UNFINISHED), onlyOwner);
             ApiAnswer<?> answer = download(agents, partial);
-            if (answer instanceof ApiAnswer.Ok) {
-                files.delete(DIRECTORY);
-                files.rename(UNFINISHED, DIRECTORY);
+            if (answer instanceof Failed) {
+                return answer;
             }
+            files.delete(DIRECTORY);
+            files.rename(UNFINISHED, DIRECTORY);
             return answer;
         } finally {
             files.delete(UNFINISHED);

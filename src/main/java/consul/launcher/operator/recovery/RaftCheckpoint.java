@@ -1,6 +1,7 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.operator.raft.RaftCopier;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ final class RaftCheckpoint {
 
     /// Begins the snapshot, unless it is under way, is done, or has failed too often.
     void take() {
-        if (attempt.isDone() && !(attempt.join() instanceof ApiAnswer.Ok) && attempts < MAX_ATTEMPTS) {
+        if (attempt.isDone() && attempt.join() instanceof Failed && attempts < MAX_ATTEMPTS) {
             attempts++;
             begin();
         }
@@ -73,10 +74,9 @@ final class RaftCheckpoint {
     /// The warning that is printed below a plan if there is no snapshot; an empty string if there is one, or will be.
     /// The plan isn't blocked: few logs have such an entry, and the panic changes nothing on disk.
     String warning() {
-        if (!attempt.isDone() || attempt.join() instanceof ApiAnswer.Ok) {
+        if (!attempt.isDone() || !(attempt.join() instanceof Failed<?> outcome)) {
             return "";
         }
-        ApiAnswer<?> outcome = attempt.join();
         // The status NO_ROOM isn't Consul's, so it isn't shown.
         String why = outcome instanceof ApiAnswer.Refused<?> refused && refused.status() == RaftCopier.NO_ROOM
                 ? refused.text()

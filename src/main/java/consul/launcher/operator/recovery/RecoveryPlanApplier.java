@@ -50,7 +50,7 @@ record RecoveryPlanApplier(
             backup.prepare(evidence::pollLeader);
             context.copier().requireRoomForConsul();
             // The second check relies on this answer, and servers may have joined during the copy.
-            boolean hasAnswered = evidence.askLocalAgent().self().toOptional().isPresent();
+            boolean hasAnswered = evidence.askLocalAgent().report().isPresent();
             if (evidence.pollLeader()) {
                 return false;
             }

@@ -1,6 +1,8 @@
 package consul.launcher.operator.recovery;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.data.FatalRecoveryPlans;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.operator.evidence.BlockedReason;
@@ -87,9 +89,12 @@ final class RecoveryPlanVerifier {
     /// Whether Consul has the plan's configuration. It stores that before it deletes `peers.json`, and can die in
     /// between.
     private boolean hasStored(RecoveryPlan plan) {
-        return context.agents().self() instanceof ApiAnswer.Ok(AgentReport self)
-                && plan.dead().stream()
-                        .noneMatch(dead -> self.knows(dead.server().id()));
+        return switch (context.agents().self()) {
+            case Ok(AgentReport self) ->
+                plan.dead().stream().noneMatch(dead -> self.knows(dead.server().id()));
+            // Consul is known to have died of the plan, and only its report can show otherwise.
+            case Failed<?> _ -> false;
+        };
     }
 
     /// The decision that blocks a plan on which Consul has crashed; empty for any other plan.

@@ -73,7 +73,9 @@ record RecoveryPreparation(
         blockersLog.update(gaps, sinceChange);
 
         if (own.servers().stream().anyMatch(this::mayHaveUnprovenDeath)) {
-            new BlockingInstances(evidence.gather().ec2().tagged()).stopped().ifPresent(blockersLog::warnOfInstances);
+            new BlockingInstances(new Instances(evidence.gather().ec2().namedByTag()))
+                    .stopped()
+                    .ifPresent(blockersLog::warnOfInstances);
             return new Next.After(Durations.backoff(FIRST_PROOF_PAUSE, LONGEST_PROOF_PAUSE, earlierRuns));
         }
 

@@ -1,17 +1,18 @@
 package consul.launcher.operator.restore;
 
 import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.cluster.ClusterObserver;
 import consul.launcher.operator.snapshot.ConsulAnswers;
 import consul.launcher.operator.store.StoreOwner;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,16 +58,14 @@ public record AliveServers(Agents agents) {
     /// The servers' own answers, by raft id.
     private Map<String, AgentReport> ask(List<Member> servers) {
         List<String> addresses = servers.stream().map(Member::address).toList();
-        List<ApiAnswer<AgentReport>> answers = new ArrayList<>();
-        answers.add(agents.self());
-        answers.addAll(
-                agents.ask(addresses, ClusterObserver.Limits.USUAL.agents()).values());
         Map<String, AgentReport> reports = new HashMap<>();
-        for (ApiAnswer<AgentReport> answer : answers) {
-            if (answer instanceof ApiAnswer.Ok(AgentReport report)) {
-                reports.put(report.raftId(), report);
-            }
+        switch (agents.self()) {
+            case Ok(AgentReport own) -> reports.put(own.raftId(), own);
+            case Failed<?> _ -> {}
         }
+        ConsulAgents.ofThoseThatAnswer(agents.ask(addresses, ClusterObserver.Limits.USUAL.agents()))
+                .values()
+                .forEach(report -> reports.put(report.raftId(), report));
         return reports;
     }
 }

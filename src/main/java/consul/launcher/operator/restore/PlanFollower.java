@@ -1,6 +1,7 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.operator.archive.SnapshotException;
@@ -182,8 +183,10 @@ final class PlanFollower {
             return failure.isPresent();
         }
         // Consul opens its API after raft has loaded the snapshot, which names the other voters.
-        boolean isLoaded = context.agents().peers() instanceof ApiAnswer.Ok(List<String> peers)
-                && peers.size() >= plan.voters().size() - 1;
+        boolean isLoaded = switch (context.agents().peers()) {
+            case Ok(List<String> peers) -> peers.size() >= plan.voters().size() - 1;
+            case Failed<?> _ -> false;
+        };
         if (isLoaded) {
             journal.endTrial();
             write(own.at(new Loaded(plan, seed.checksum())));

@@ -1,6 +1,8 @@
 package consul.launcher.operator.restore;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
+import consul.launcher.agent.api.PeerList;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.RestoredSnapshot.State;
 import consul.launcher.agent.servers.PeerProbe;
@@ -136,9 +138,13 @@ public final class RestoreWatch implements Restorer {
 
     private boolean hasJoinedCluster() throws IOException {
         if (context.seed().state() == State.ABSENT) {
-            return context.agents().peers() instanceof ApiAnswer.Ok(List<String> peers) && !peers.isEmpty();
+            return PeerList.of(context.agents().peers()) == PeerList.SOME;
         }
-        return context.agents().leader() instanceof ApiAnswer.Ok(String leader) && !leader.isEmpty();
+        return switch (context.agents().leader()) {
+            case Ok(String leader) -> !leader.isEmpty();
+            // Consul may still load the snapshot.
+            case Failed<?> _ -> false;
+        };
     }
 
     private boolean isDue() throws IOException {

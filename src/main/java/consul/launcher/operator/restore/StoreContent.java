@@ -78,7 +78,7 @@ record StoreContent(List<SnapshotName> names, Optional<StoreOwner> owner) {
                 servers.add(AliveServers.describe(answer));
             }
         }
-        for (Ec2Instance instance : findings.facts().ec2().tagged().instancesOrNone()) {
+        for (Ec2Instance instance : findings.facts().ec2().namedByTag()) {
             if (PeerProbe.at(instance.addresses(), findings.probes()) == PeerProbe.NO_PEERS) {
                 String address =
                         Member.hostAndPort(instance.primaryAddress().orElseThrow(), Member.port(self.address()));

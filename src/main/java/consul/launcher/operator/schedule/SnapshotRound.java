@@ -1,6 +1,7 @@
 package consul.launcher.operator.schedule;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.data.LauncherFiles;
@@ -101,14 +102,14 @@ public record SnapshotRound(
         long jitterMillis = (long) (Math.random() * MAX_JITTER * interval().toMillis());
         Instant next = newest.time().plus(interval()).plusMillis(jitterMillis);
         Instant overdue = settings.snapshot().overdueAfter(newest.time());
-        ApiAnswer<String> answer = new SnapshotService(agent, clock).show(overdue, "newest snapshot: " + newest);
-        if (answer instanceof ApiAnswer.Ok) {
-            return new SnapshotReport(Optional.of(next), "");
-        }
-        return new SnapshotReport(
-                Optional.of(next),
-                "the age of the newest snapshot can't be shown as service " + SnapshotService.SERVICE + ": "
-                        + answer.describe());
+        return switch (new SnapshotService(agent, clock).show(overdue, "newest snapshot: " + newest)) {
+            case Ok<String> _ -> new SnapshotReport(Optional.of(next), "");
+            case Failed<?> failure ->
+                new SnapshotReport(
+                        Optional.of(next),
+                        "the age of the newest snapshot can't be shown as service " + SnapshotService.SERVICE + ": "
+                                + failure.describe());
+        };
     }
 
     private StoreOwnership ownership() {

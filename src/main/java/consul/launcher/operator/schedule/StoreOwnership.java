@@ -1,5 +1,7 @@
 package consul.launcher.operator.schedule;
 
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.StateClient;
@@ -9,6 +11,7 @@ import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
+import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Client;
@@ -95,7 +98,11 @@ public record StoreOwnership(
         if (!hasTag || !isOnEc2 || !new FailSafe(settings).allowsAws()) {
             return Optional.empty();
         }
-        return ec2.byIds(instances, ACCOUNT_TIMEOUT).accountOf(instances);
+        return switch (ec2.byIds(instances, ACCOUNT_TIMEOUT)) {
+            case Instances found -> found.accountOf(instances);
+            // The next round asks again. Without an account a restore waits longer.
+            case AwsFailure _ -> Optional.empty();
+        };
     }
 
     /// Whether the store's snapshots were taken of this very cluster, whatever id that has now.
@@ -186,7 +193,11 @@ public record StoreOwnership(
     private List<Member> gossipOf(List<StoreOwner.Server> servers) throws SnapshotException {
         List<Member> gossip = new ArrayList<>(ConsulAnswers.value(agent.servers(), "for its members"));
         for (StoreOwner.Server server : servers) {
-            agent.at(Member.host(server.address())).servers().toOptional().ifPresent(gossip::addAll);
+            switch (agent.at(Member.host(server.address())).servers()) {
+                case Ok(List<Member> known) -> gossip.addAll(known);
+                // Only a server that is seen to have left counts, so less gossip proves less.
+                case Failed<?> _ -> {}
+            }
         }
         return gossip;
     }
@@ -216,8 +227,11 @@ public record StoreOwnership(
     /// Whether each instance with the tag is terminated, or runs an agent of this cluster.
     private boolean hasAllTaggedInstances() throws SnapshotException {
         MemberIndex members = MemberIndex.ofAlive(ConsulAnswers.value(agent.members(), "for its members"));
-        return ec2.tagged(Ec2Client.TIMEOUT) instanceof Instances tagged
-                && tagged.all().stream().allMatch(each -> each.state() == State.TERMINATED || members.has(each));
+        return switch (ec2.tagged(Ec2Client.TIMEOUT)) {
+            case Instances tagged ->
+                tagged.all().stream().allMatch(each -> each.state() == State.TERMINATED || members.has(each));
+            case AwsFailure _ -> false;
+        };
     }
 
     private Instant newestTime(List<StoredSnapshot> stored) {

@@ -1,6 +1,8 @@
 package consul.launcher.operator.snapshot;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.operator.archive.SnapshotException;
 import java.util.List;
 
@@ -16,24 +18,26 @@ public final class ConsulAnswers {
     ///
     /// @param what completes "Consul can't be asked …"
     public static <T> T value(ApiAnswer<T> answer, String what) throws SnapshotException {
-        if (answer instanceof ApiAnswer.Ok<T>(T value)) {
-            return value;
-        }
-        if (answer.isTokenDenied()) {
-            throw new SnapshotException("Consul denied permission when asked " + what
-                    + ": set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a"
-                    + " management token, which has acl = \"write\"");
-        }
-        if (answer instanceof ApiAnswer.Refused<T> refused
-                && AWAITS_WRITE.stream().anyMatch(refused.text()::contains)) {
-            throw new SnapshotException(
-                    "Consul takes no snapshot after a change of its servers, as by a recovery, until"
-                            + " something is written: try again in half a minute, or write any key first ('consul kv put')");
-        }
-        String message = "Consul can't be asked " + what + ": " + answer.describe();
-        if (answer instanceof ApiAnswer.Unreachable<T> unreachable && !unreachable.sent()) {
-            message += ": start the agent, or set CONSUL_HTTP_ADDR to where it listens";
-        }
-        throw new SnapshotException(message);
+        return switch (answer) {
+            case Ok(T value) -> value;
+            case Failed<T> failure -> throw new SnapshotException(explain(failure, what));
+        };
+    }
+
+    private static String explain(Failed<?> failure, String what) {
+        String unasked = "Consul can't be asked " + what + ": " + failure.describe();
+        return switch (failure) {
+            case ApiAnswer.Denied<?> denial
+            when denial.isTokenDenied() ->
+                "Consul denied permission when asked " + what
+                        + ": set CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE to a management token, which has acl = \"write\"";
+            case ApiAnswer.Refused<?> refusal
+            when AWAITS_WRITE.stream().anyMatch(refusal.text()::contains) ->
+                "Consul takes no snapshot after a change of its servers, as by a recovery, until something is written:"
+                        + " try again in half a minute, or write any key first ('consul kv put')";
+            case ApiAnswer.Unreachable<?> closed
+            when !closed.sent() -> unasked + ": start the agent, or set CONSUL_HTTP_ADDR to where it listens";
+            case Failed<?> _ -> unasked;
+        };
     }
 }

@@ -9,6 +9,7 @@ import consul.launcher.common.settings.Settings;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.cluster.Ec2Answers;
 import java.net.URLEncoder;
@@ -250,23 +251,28 @@ public record StoreOwner(
         boolean mayRunBeside = servers.stream()
                 .filter(server -> instances.contains(server.instance()))
                 .anyMatch(server -> !addresses.isEmpty() && !addresses.contains(server.address()));
+        Optional<Instances> listed = ownInstances.stream()
+                .flatMap(id -> Ec2Answers.trusted(ec2, id).stream())
+                .findAny();
         boolean isAnyKnown = instances.stream()
-                .anyMatch(id -> ownInstances.contains(id) || ec2.state(id).isPresent());
-        boolean isTrusted =
-                ownInstances.stream().anyMatch(id -> Ec2Answers.trusted(ec2, id).isPresent());
+                .anyMatch(id -> ownInstances.contains(id)
+                        || listed.flatMap(found -> found.state(id)).isPresent());
 
         for (String id : instances) {
-            boolean hasEnded = isTrusted && ec2.state(id).orElse(State.TERMINATED) == State.TERMINATED;
+            boolean hasEnded = listed.filter(found -> found.state(id).orElse(State.TERMINATED) == State.TERMINATED)
+                    .isPresent();
             if (!hasEnded && !ownInstances.contains(id)) {
                 return false;
             }
         }
-        boolean hasAskedOwnersEc2 = isAnyKnown || sharesAccountWith(ownInstances, ec2);
+        boolean hasAskedOwnersEc2 = isAnyKnown
+                || listed.filter(found -> sharesAccountWith(ownInstances, found))
+                        .isPresent();
         return isQuiet || (hasAskedOwnersEc2 && !hasUnknownServer && !mayRunBeside);
     }
 
     /// False without a recorded tag and region, since [#isWithin] then lets any cluster of the account pass.
-    private boolean sharesAccountWith(Set<String> instances, DescribeInstancesResult ec2) {
+    private boolean sharesAccountWith(Set<String> instances, Instances ec2) {
         boolean hasRegion = scope.stream().anyMatch(word -> word.startsWith(REGION));
         return hasTag() && hasRegion && account.isPresent() && account.equals(ec2.accountOf(instances));
     }

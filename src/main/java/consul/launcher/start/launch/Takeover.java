@@ -1,6 +1,7 @@
 package consul.launcher.start.launch;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
@@ -117,9 +118,13 @@ final class Takeover {
     }
 
     private void askForStatuses(ConsulClient client) {
-        if (client.checkStatuses(CHECKS_TIMEOUT) instanceof ApiAnswer.Ok(Map<String, String> current)) {
-            statuses = current;
-            statusesExpire = context.clock().instant().plus(STATUS_LIFETIME);
+        switch (client.checkStatuses(CHECKS_TIMEOUT)) {
+            case Ok(Map<String, String> current) -> {
+                statuses = current;
+                statusesExpire = context.clock().instant().plus(STATUS_LIFETIME);
+            }
+            // The last statuses count until they expire.
+            case Failed<?> _ -> {}
         }
     }
 
@@ -131,13 +136,15 @@ final class Takeover {
 
     /// The next client needs them: with TLS, a client has no API until it has found a server.
     private void askForServers(ConsulClient client, LaunchPlan plan) {
-        if (client.peers() instanceof ApiAnswer.Ok(List<String> peers) && !peers.isEmpty()) {
-            List<String> hosts = peers.stream().map(Member::host).sorted().toList();
-            Origin origin = Origin.byDefault("the servers of the client that ran before");
-            servers = plan.membership().servers().map(found -> found.withAddresses(hosts, origin));
-            serversExpire = Instant.MAX;
-            changes.info("the servers for a takeover are " + String.join(", ", hosts));
+        if (!(client.peers() instanceof Ok(List<String> peers)) || peers.isEmpty()) {
+            // The servers that are known stay.
+            return;
         }
+        List<String> hosts = peers.stream().map(Member::host).sorted().toList();
+        Origin origin = Origin.byDefault("the servers of the client that ran before");
+        servers = plan.membership().servers().map(found -> found.withAddresses(hosts, origin));
+        serversExpire = Instant.MAX;
+        changes.info("the servers for a takeover are " + String.join(", ", hosts));
     }
 
     /// Empty while the certificates for the running client's API can't be used.

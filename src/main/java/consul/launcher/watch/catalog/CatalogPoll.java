@@ -1,6 +1,8 @@
 package consul.launcher.watch.catalog;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.protocol.Prerequisite;
 import consul.launcher.common.protocol.Prerequisite.Observation;
@@ -54,9 +56,10 @@ public final class CatalogPoll {
         // Small delays don't add up, and a long one isn't made up for.
         boolean isOnSchedule = now.isBefore(due.plus(SMALL_DELAY));
         due = (isOnSchedule ? due : now).plus(INTERVAL);
-        match = probe.get() instanceof ApiAnswer.Ok(CatalogObservation seen)
-                ? match.after(seen, now)
-                : CatalogMatch.UNKNOWN;
+        match = switch (probe.get()) {
+            case Ok(CatalogObservation seen) -> match.after(seen, now);
+            case Failed<?> _ -> CatalogMatch.UNKNOWN;
+        };
         match.fault().ifPresent(this::warn);
         if (match.matches()) {
             observations.accept(Prerequisite.CATALOG_ENTRY.holds(""));

@@ -2,6 +2,8 @@ package consul.launcher.watch.catalog;
 
 import consul.launcher.agent.api.AclRule;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.CatalogClient;
 import consul.launcher.agent.api.CatalogClient.Entry;
 import consul.launcher.agent.api.CatalogClient.LocalNode;
@@ -92,7 +94,10 @@ public final class CatalogProbe {
             }
             ApiAnswer<LocalNode> node = known.isPresent() ? new ApiAnswer.Ok<>(known.get()) : identify(client);
             ApiAnswer<CatalogObservation> answer = node.then(this::read).then(this::confirm);
-            known = answer.toOptional().map(CatalogObservation::node);
+            known = switch (answer) {
+                case Ok(CatalogObservation seen) -> Optional.of(seen.node());
+                case Failed<?> _ -> Optional.empty();
+            };
             if (answer instanceof ApiAnswer.Denied) {
                 backoff.failed(clock.instant());
             } else {

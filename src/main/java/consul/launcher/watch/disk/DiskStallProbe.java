@@ -1,6 +1,8 @@
 package consul.launcher.watch.disk;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.ExpectedNode;
@@ -74,14 +76,18 @@ final class DiskStallProbe {
 
     /// Reads this server's raft configuration, and keeps it for a time when it can't be read.
     ApiAnswer<List<RaftServer>> readConfiguration() {
-        ApiAnswer<List<RaftServer>> answer = ask(agent::ownRaftServers);
-        lastConfiguration = answer.toOptional().orElse(lastConfiguration);
-        return answer;
+        return ask(agent::ownRaftServers).map(servers -> {
+            lastConfiguration = servers;
+            return servers;
+        });
     }
 
     private boolean hasSamePeers() {
         List<String> known = lastConfiguration.stream().map(RaftServer::address).toList();
-        return ask(agent::peers) instanceof ApiAnswer.Ok(List<String> peers) && peers.equals(known);
+        return switch (ask(agent::peers)) {
+            case Ok(List<String> peers) -> peers.equals(known);
+            case Failed<?> _ -> false;
+        };
     }
 
     private Position positionAmong(List<RaftServer> servers, String leader) {
@@ -98,7 +104,11 @@ final class DiskStallProbe {
 
     /// Gossip takes seconds to miss a server that has ended, and the port of a frozen one stays open. So both count.
     private int countRunning(List<RaftServer> voters) {
-        List<Member> members = ask(agent::servers).toOptional().orElse(List.of());
+        List<Member> members = switch (ask(agent::servers)) {
+            case Ok(List<Member> servers) -> servers;
+            // A blocked log holds this request up, so the ports alone must decide then.
+            case Failed<?> _ -> List.of();
+        };
         return (int) voters.stream()
                 .filter(voter -> !isGone(voter, members) && listens(voter.address()))
                 .count();

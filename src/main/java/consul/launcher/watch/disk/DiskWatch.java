@@ -1,6 +1,8 @@
 package consul.launcher.watch.disk;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.common.log.Docs;
@@ -119,7 +121,11 @@ public final class DiskWatch {
         }
         var _ = device.writtenSectors();
         if (mayKill()) {
-            Position position = probe.position().toOptional().orElse(Position.WITHOUT_LEADER);
+            Position position = switch (probe.position()) {
+                case Ok(Position found) -> found;
+                // Any position will do, since nothing is killed without a stall.
+                case Failed<?> _ -> Position.WITHOUT_LEADER;
+            };
             boolean isHeldByHook = probe.isHeldByHook();
             follow(policy.decide(Duration.ZERO, isHeldByHook, position, probe.writesHang()), isHeldByHook);
         }

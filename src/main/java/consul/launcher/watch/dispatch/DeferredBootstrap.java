@@ -1,6 +1,6 @@
 package consul.launcher.watch.dispatch;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.PeerList;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
@@ -13,14 +13,12 @@ import consul.launcher.watch.duty.AgentState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /// The launcher's part of the rule that a cluster is bootstrapped only if no earlier cluster can exist. A server
 /// without raft data runs with `bootstrap_expect` 0 until it has joined a cluster, or until its operator has it
 /// restarted to bootstrap one. A restore counts as a part of that bootstrap. This class ends a bootstrap attempt that
-/// doesn't succeed, even if the operator has died
-/// meanwhile.
+/// doesn't succeed, even if the operator has died meanwhile.
 public final class DeferredBootstrap {
 
     /// Without raft data Consul opens its API within seconds.
@@ -76,15 +74,14 @@ public final class DeferredBootstrap {
     private void advance(AgentState agentState, boolean operatorHasReplied) throws IOException {
         firstPoll = firstPoll.or(() -> Optional.of(agentState.now()));
         boolean isWatched = agentState.leader().state() != AgentState.Leader.UNWATCHED;
-        if (isWatched && agents.peers() instanceof ApiAnswer.Ok(List<String> peers)) {
-            hasAnswered = true;
-            if (!peers.isEmpty()) {
-                adoptData();
-                if (!new RestoreJournal(files).exists()) {
-                    end();
-                }
-                return;
+        PeerList peers = isWatched ? PeerList.of(agents.peers()) : PeerList.UNKNOWN;
+        hasAnswered |= peers != PeerList.UNKNOWN;
+        if (peers == PeerList.SOME) {
+            adoptData();
+            if (!new RestoreJournal(files).exists()) {
+                end();
             }
+            return;
         }
         if (new RestoreJournal(files).exists()) {
             // The operator has begun, and a large snapshot keeps both it and Consul silent for minutes.

@@ -1,6 +1,7 @@
 package consul.launcher.watch.duty;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
@@ -28,7 +29,7 @@ public final class AgentStateTracker {
     private Timed<Leader> leader;
     private boolean hasHadLeader;
     /// This server's raft address; empty until it is needed and known.
-    private String ownAddress = "";
+    private Optional<String> ownAddress = Optional.empty();
 
     public AgentStateTracker(DutyProfile profile, Agents agents, LauncherFiles files, InstantSource clock, Log log) {
         this.profile = profile;
@@ -81,10 +82,14 @@ public final class AgentStateTracker {
             return hasHadLeader ? Leader.LOST : Leader.NOT_YET;
         }
         boolean hasLeaderDuty = profile.has(Duty.SNAPSHOT) || profile.has(Duty.TOKENS);
-        if (hasLeaderDuty && ownAddress.isEmpty() && agents.self() instanceof ApiAnswer.Ok(AgentReport self)) {
-            ownAddress = self.address();
+        if (hasLeaderDuty && ownAddress.isEmpty()) {
+            ownAddress = switch (agents.self()) {
+                case Ok(AgentReport self) -> Optional.of(self.address());
+                // The next poll asks again.
+                case Failed<?> _ -> Optional.empty();
+            };
         }
-        return seen.knownLeader().orElseThrow().equals(ownAddress) ? Leader.SELF : Leader.KNOWN;
+        return seen.knownLeader().equals(ownAddress) ? Leader.SELF : Leader.KNOWN;
     }
 
     private boolean hasReport() {

@@ -1,6 +1,8 @@
 package consul.launcher.watch.duty;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.Agents;
@@ -16,6 +18,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Keeps the list of the servers that the local agent knows, and notices when it changes.
@@ -83,18 +86,22 @@ final class ServerTracker {
         if (now.isBefore(nextList) || backoff.isPaused(now) || !isNeeded(seen)) {
             return;
         }
-        ApiAnswer<List<Member>> answer = agents.servers();
-        if (answer instanceof ApiAnswer.Ok(List<Member> listed)) {
-            backoff.reset();
-            nextList = now.plus(seen.hasLeader() ? INTERVAL : LEADERLESS_INTERVAL);
-            Set<Member> members = Set.copyOf(listed);
-            servers = servers.update(new Servers(true, members, instancesOf(members, seen)), now);
-        } else if (answer instanceof ApiAnswer.Denied) {
-            backoff.failed(now);
-            servers = servers.update(Servers.UNKNOWN, now);
-            if (!seen.hasLeader() && servers.hasLasted(DENIAL_PATIENCE, now)) {
-                log.info("no leader, and the local agent can't be asked for its members: " + answer.describe());
+        switch (agents.servers()) {
+            case Ok(List<Member> listed) -> {
+                backoff.reset();
+                nextList = now.plus(seen.hasLeader() ? INTERVAL : LEADERLESS_INTERVAL);
+                Set<Member> members = Set.copyOf(listed);
+                servers = servers.update(new Servers(true, members, instancesOf(members, seen)), now);
             }
+            case ApiAnswer.Denied<?> denial -> {
+                backoff.failed(now);
+                servers = servers.update(Servers.UNKNOWN, now);
+                if (!seen.hasLeader() && servers.hasLasted(DENIAL_PATIENCE, now)) {
+                    log.info("no leader, and the local agent can't be asked for its members: " + denial.describe());
+                }
+            }
+            // The last list stays, and the next poll asks again.
+            case Failed<?> _ -> {}
         }
     }
 
@@ -120,11 +127,9 @@ final class ServerTracker {
         Map<String, String> instances = new HashMap<>();
         for (Member member : members) {
             // A failed request must not look like a change, which would wake an operator.
-            String known = servers.state().instances().getOrDefault(member.name(), "");
-            String instance = agents.registeredInstance(member).orElse(known);
-            if (!instance.isEmpty()) {
-                instances.put(member.name(), instance);
-            }
+            agents.registeredInstance(member)
+                    .or(() -> Optional.ofNullable(servers.state().instances().get(member.name())))
+                    .ifPresent(instance -> instances.put(member.name(), instance));
         }
         return instances;
     }

@@ -1,6 +1,8 @@
 package consul.launcher.watch.formation;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.Backoff;
 import consul.launcher.common.time.Timed;
@@ -58,13 +60,18 @@ public final class FormationPoll {
     }
 
     private void judge(ApiAnswer<Optional<FormationFacts>> answer) {
-        if (answer instanceof ApiAnswer.Denied) {
-            backoff.failed(lastLook);
-            log.info("no leader yet, and the launcher may not look for the cause: " + FormationProbe.IF_DENIED);
-        } else if (answer instanceof ApiAnswer.Ok(Optional<FormationFacts> facts)) {
-            backoff.reset();
-            isOver = facts.isEmpty();
-            facts.ifPresent(this::warnIfItLasts);
+        switch (answer) {
+            case Ok(Optional<FormationFacts> facts) -> {
+                backoff.reset();
+                isOver = facts.isEmpty();
+                facts.ifPresent(this::warnIfItLasts);
+            }
+            case ApiAnswer.Denied<?> _ -> {
+                backoff.failed(lastLook);
+                log.info("no leader yet, and the launcher may not look for the cause: " + FormationProbe.IF_DENIED);
+            }
+            // The next look asks again.
+            case Failed<?> _ -> {}
         }
     }
 

@@ -7,6 +7,7 @@ import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.JoinSettings;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.NodeInstance;
+import consul.launcher.agent.api.PeerList;
 import consul.launcher.agent.config.JoinString;
 import consul.launcher.common.http.TcpProbe;
 import consul.launcher.common.settings.Variables;
@@ -50,12 +51,14 @@ public record FormationProbe(ConsulClient agent, View view, Optional<Integer> ow
     public ApiAnswer<Optional<FormationFacts>> take() {
         ApiAnswer<Optional<FormationFacts>> answer = agent.servers().then(this::take);
         // That request needs no token.
-        return answer instanceof ApiAnswer.Denied && hasPeers(agent.peers()) ? NO_FIRST_START : answer;
+        return answer instanceof ApiAnswer.Denied && PeerList.of(agent.peers()) == PeerList.SOME
+                ? NO_FIRST_START
+                : answer;
     }
 
     private ApiAnswer<Optional<FormationFacts>> take(List<Member> servers) {
         // An application's token may list the members, but Consul would log its request for the settings as denied.
-        if (view == View.REMOTE && !servers.isEmpty() && !agent.peers().equals(new ApiAnswer.Ok<>(List.of()))) {
+        if (view == View.REMOTE && !servers.isEmpty() && PeerList.of(agent.peers()) != PeerList.EMPTY) {
             return NO_FIRST_START;
         }
         return JoinSettings.ask(agent)
@@ -119,10 +122,6 @@ public record FormationProbe(ConsulClient agent, View view, Optional<Integer> ow
 
     private static CompletableFuture<Optional<String>> connect(String address, int port) {
         return Deadline.inBackground(() -> TcpProbe.failure(new InetSocketAddress(address, port), CONNECT_TIMEOUT));
-    }
-
-    private static boolean hasPeers(ApiAnswer<List<String>> peers) {
-        return !peers.toOptional().orElse(List.of()).isEmpty();
     }
 
     private boolean isOnAws(JoinSettings settings) {

@@ -3,6 +3,9 @@ package consul.launcher.watch.formation;
 import static consul.launcher.watch.formation.FormationCause.awaiting;
 import static consul.launcher.watch.formation.FormationCause.lasting;
 
+import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
 import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.ScreenText;
@@ -42,14 +45,14 @@ public record FormationRule(FormationFacts facts) {
 
     /// The problem of several servers in bootstrap mode. Each of them has a leader, so it needs no [FormationFacts].
     ///
-    /// @param peers the raft addresses in one server's configuration, if they are known. Consul ignores the mode
+    /// @param peers asks for the raft addresses in one server's configuration. Consul ignores the mode
     ///     of a server that has raft data, so servers that are peers of each other are sound
-    public static Optional<Problem> separateBootstraps(List<Member> servers, Supplier<Optional<List<String>>> peers) {
+    public static Optional<Problem> separateBootstraps(List<Member> servers, Supplier<ApiAnswer<List<String>>> peers) {
         List<Member> inMode = servers.stream()
                 .filter(server -> server.isLiveServer() && server.isInBootstrapMode())
                 .toList();
         List<String> addresses = inMode.stream().map(Member::raftAddress).toList();
-        if (inMode.size() < 2 || peers.get().orElse(addresses).containsAll(addresses)) {
+        if (inMode.size() < 2 || !lacksAny(peers.get(), addresses)) {
             return Optional.empty();
         }
         return Optional.of(new Problem(
@@ -57,6 +60,14 @@ public record FormationRule(FormationFacts facts) {
                         + " each has formed a cluster with its own data",
                 "save the data of each with 'consul snapshot save -stale FILE', and find out whose you need; then see "
                         + Docs.troubleshooting("several-servers-in-bootstrap-mode")));
+    }
+
+    private static boolean lacksAny(ApiAnswer<List<String>> peers, List<String> addresses) {
+        return switch (peers) {
+            case Ok(List<String> known) -> !known.containsAll(addresses);
+            // The remedy gives data up, so it needs proof.
+            case Failed<?> _ -> false;
+        };
     }
 
     private Optional<FormationCause> noServer() {

@@ -1,6 +1,8 @@
 package consul.launcher.watch.health;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import java.util.Optional;
 
 /// The result of one check of the local agent. The supervising launcher makes one at each poll, and `ready`, `wait` and
@@ -42,7 +44,15 @@ public record AgentObservation(
         return knownLeader().isPresent();
     }
 
+    /// Empty if the agent names none, and also unless it [#hasAnswered]: such an agent is of no use either way.
     public Optional<String> knownLeader() {
-        return leader.toOptional().filter(address -> !address.isEmpty());
+        return switch (leader) {
+            case Ok(String address) when !address.isEmpty() -> Optional.of(address);
+            case Ok<String> _, Failed<String> _ -> Optional.empty();
+        };
+    }
+
+    public boolean hasAnswered() {
+        return !(leader instanceof Failed);
     }
 }

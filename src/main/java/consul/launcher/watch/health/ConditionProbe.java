@@ -59,11 +59,19 @@ public record ConditionProbe(
         if (certificates.preventsRpc(List.of(), now)) {
             return true;
         }
-        return role == AgentRole.CLIENT
-                && agent.servers().toOptional().orElse(List.of()).stream()
+        return role == AgentRole.CLIENT && hasServerWithExpiredCertificate(now);
+    }
+
+    private boolean hasServerWithExpiredCertificate(Instant now) {
+        return switch (agent.servers()) {
+            case Ok(List<Member> servers) ->
+                servers.stream()
                         .filter(ConditionProbe::runs)
                         .flatMap(server -> server.servedCertificate().stream())
                         .anyMatch(served -> certificates.preventsRpc(served.chain(), now));
+            // The next check asks again, long before a refusal leads to a restart.
+            case Failed<?> _ -> false;
+        };
     }
 
     private AgentCondition findUnlessStuck(AgentObservation seen, boolean admitted) {
@@ -155,7 +163,9 @@ public record ConditionProbe(
     /// directly. But even a server without a leader answers its clients' RPCs. So if all expected servers are alive
     /// and none of them answers, they are refusing this client.
     public AgentCondition ofClientWithoutLeader() {
-        List<Member> servers = agent.servers().toOptional().orElse(List.of());
+        if (!(agent.servers() instanceof Ok(List<Member> servers))) {
+            return AgentCondition.WAITING;
+        }
         List<Member> alive = servers.stream().filter(ConditionProbe::runs).toList();
         if (alive.isEmpty() && !servers.isEmpty()) {
             return AgentCondition.NO_SERVER;

@@ -43,7 +43,7 @@ public final class Readiness {
         if (seen.fault().isPresent()) {
             return seen.fault().map(AgentCondition::text);
         }
-        if (!(seen.leader() instanceof ApiAnswer.Ok)) {
+        if (!seen.hasAnswered()) {
             return Optional.of(seen.leader().describe());
         }
         if (!seen.hasLeader()) {

@@ -2,9 +2,12 @@ package consul.launcher.watch.health;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.DatacenterClient;
 import consul.launcher.agent.api.Member;
+import consul.launcher.agent.api.PeerList;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.http.TcpProbe;
@@ -80,13 +83,19 @@ record VoterSurvey(ConsulClient agent, Supplier<List<String>> runningHosts) {
     /// Includes this server's address. Without a token the non-voters are included too, because they can't be
     /// distinguished.
     private List<String> voterAddresses() {
-        if (agent.self() instanceof ApiAnswer.Ok(AgentSelf self)) {
-            return self.raftServers().stream()
-                    .filter(RaftServer::voter)
-                    .map(RaftServer::address)
-                    .toList();
-        }
-        return agent.peers().toOptional().orElse(List.of());
+        ApiAnswer<List<String>> addresses = switch (agent.self()) {
+            case Ok(AgentSelf self) ->
+                new Ok<>(self.raftServers().stream()
+                        .filter(RaftServer::voter)
+                        .map(RaftServer::address)
+                        .toList());
+            case Failed<?> _ -> agent.peers();
+        };
+        return switch (addresses) {
+            case Ok(List<String> known) -> known;
+            // Without voters nothing is concluded: the server waits, and isn't called stuck.
+            case Failed<?> _ -> List.of();
+        };
     }
 
     private Voter ask(String raftAddress) {
@@ -94,22 +103,24 @@ record VoterSurvey(ConsulClient agent, Supplier<List<String>> runningHosts) {
         return switch (other.leader()) {
             case ApiAnswer.Ok<String> _ when isOfAnotherDatacenter(other) -> Voter.GONE;
             case ApiAnswer.Ok(String leader) when !leader.isEmpty() -> Voter.HAS_LEADER;
-            case ApiAnswer.Ok<String> _ -> hasNoRaftData(other) ? Voter.GONE : Voter.PRESENT;
+            // A new server without raft data may have got the address of a dead voter.
+            case Ok<String> _ -> PeerList.of(other.peers()) == PeerList.EMPTY ? Voter.GONE : Voter.PRESENT;
             case ApiAnswer.Unreachable<String> frozen when frozen.sent() -> Voter.GONE;
             // The voter's HTTP API may be closed to other hosts.
-            default -> tryRaftPort(raftAddress);
+            case Failed<?> _ -> tryRaftPort(raftAddress);
         };
     }
 
     /// Datacenters that share a subnet take over each other's addresses.
     private boolean isOfAnotherDatacenter(ConsulClient other) {
-        return new DatacenterClient(agent).name() instanceof ApiAnswer.Ok(String own)
-                && new DatacenterClient(other).isOutside(own);
-    }
-
-    /// A new server without raft data may have got the address of a dead voter.
-    private static boolean hasNoRaftData(ConsulClient other) {
-        return other.peers() instanceof ApiAnswer.Ok(List<String> peers) && peers.isEmpty();
+        ApiAnswer<Boolean> differs = new DatacenterClient(agent)
+                .name()
+                .then(own -> new DatacenterClient(other).name().map(name -> !name.equals(own)));
+        return switch (differs) {
+            case Ok(Boolean isOther) -> isOther;
+            // Far more often it is the voter itself, and the next check asks again.
+            case Failed<?> _ -> false;
+        };
     }
 
     private static Voter tryRaftPort(String raftAddress) {

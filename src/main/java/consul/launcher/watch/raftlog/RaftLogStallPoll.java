@@ -1,6 +1,8 @@
 package consul.launcher.watch.raftlog;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.common.log.Log;
 import consul.launcher.common.time.Backoff;
 import consul.launcher.watch.raftlog.RaftLogStallProbe.Progress;
@@ -38,12 +40,13 @@ public final class RaftLogStallPoll {
             return;
         }
         due = now.plus(INTERVAL);
-        ApiAnswer<Progress> answer = probe.observe(now);
-        if (answer instanceof ApiAnswer.Ok(Progress progress)) {
-            backoff.reset();
-            report(progress, now);
-        } else if (answer instanceof ApiAnswer.Denied) {
-            backoff.failed(now);
+        switch (probe.observe(now)) {
+            case Ok(Progress progress) -> {
+                backoff.reset();
+                report(progress, now);
+            }
+            case ApiAnswer.Denied<?> _ -> backoff.failed(now);
+            case Failed<?> _ -> {}
         }
     }
 

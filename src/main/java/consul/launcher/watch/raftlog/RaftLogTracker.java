@@ -1,6 +1,8 @@
 package consul.launcher.watch.raftlog;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.api.RaftStats;
@@ -146,17 +148,20 @@ public final class RaftLogTracker {
     /// Empty if the leader can't be asked, or is no longer the leader.
     private Optional<RaftStats> logOf(String leader) {
         String host = Member.host(leader);
-        ApiAnswer<AgentReport> answer = agents.ask(Set.of(host), LEADER_TIMEOUT).get(host);
-        if (answer == null || !answer.isLate()) {
+        ApiAnswer<AgentReport> answer = agents.ask(Set.of(host), LEADER_TIMEOUT)
+                .getOrDefault(host, new ApiAnswer.Unreachable<>("no answer", /* sent= */ false));
+        if (!answer.isLate()) {
             leaderAwaitedUntil = Instant.MIN;
         } else if (!leader.equals(askedLeader) && !isInConfiguration(leader)) {
             leaderAwaitedUntil = clock.instant().plus(LONGEST_WAIT_FOR_LEADER);
         }
         askedLeader = leader;
-        if (answer instanceof ApiAnswer.Ok(AgentReport report)) {
-            return Optional.of(report.raft()).filter(RaftStats::isLeader);
-        }
-        return Optional.empty();
+        return switch (answer) {
+            case Ok(AgentReport report) -> Optional.of(report.raft()).filter(RaftStats::isLeader);
+            // The log isn't recorded as complete then. The server stays ready, since many leaders can never be asked.
+
+            case Failed<?> _ -> Optional.empty();
+        };
     }
 
     private boolean isInConfiguration(String address) {

@@ -1,7 +1,8 @@
 package consul.launcher.watch.status;
 
 import consul.launcher.agent.api.AgentSelf;
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.config.CertificateExpiry;
@@ -27,8 +28,12 @@ public record AlarmFactsProbe(
 
     /// The facts of a status line. A cluster that takes no write counts as one without a leader.
     public AlarmFacts read(WriteProbe writes) {
-        String leader = agent.leader().toOptional().orElse("");
-        if (!writes.ask(leader).works()) {
+        boolean takesWrites = switch (agent.leader()) {
+            case Ok(String leader) -> writes.ask(leader).works();
+            // A server that doesn't answer is no sign that the cluster works.
+            case Failed<?> _ -> false;
+        };
+        if (!takesWrites) {
             return withoutLeader();
         }
         Optional<Boolean> overdue = setup.asksForSnapshots() ? snapshotOverdue() : Optional.empty();
@@ -75,7 +80,7 @@ public record AlarmFactsProbe(
 
     /// See [VoterProgress#judge]. Unknown if autopilot can't be asked.
     public Voters voters(BooleanSupplier mayWait) {
-        return progress.judge(agent, mayWait).toOptional().orElse(Voters.UNKNOWN);
+        return Voters.of(progress.judge(agent, mayWait));
     }
 
     /// Empty while the cluster has as many voters as the setting says, since it may run more servers than it expects.
@@ -85,11 +90,14 @@ public record AlarmFactsProbe(
         if (size == 0 || !setup.isServer()) {
             return Optional.empty();
         }
-        return agent.minQuorum()
-                .toOptional()
-                .map(value -> new MinQuorum(value, size))
-                .filter(MinQuorum::isTooHigh)
-                .filter(this::exceedsVoters);
+        return switch (agent.minQuorum()) {
+            case Ok(Long value) ->
+                Optional.of(new MinQuorum(value, size))
+                        .filter(MinQuorum::isTooHigh)
+                        .filter(this::exceedsVoters);
+            // The failure tolerance needs the same rule and the same leader, and is reported as unknown.
+            case Failed<?> _ -> Optional.empty();
+        };
     }
 
     private boolean exceedsVoters(MinQuorum minQuorum) {
@@ -100,12 +108,13 @@ public record AlarmFactsProbe(
     /// If the leader can't read when the next snapshot is due, it counts as overdue: that leader can't take a snapshot
     /// either.
     private Optional<Boolean> snapshotOverdue() {
-        if (!(agent.self() instanceof ApiAnswer.Ok(AgentSelf self) && self.isLeader())) {
+        if (!(agent.self() instanceof Ok(AgentSelf self)) || !self.isLeader()) {
             return Optional.empty();
         }
-        Instant overdue =
-                new SnapshotService(agent, clock).overdueAt().toOptional().orElse(Instant.EPOCH);
-        return Optional.of(overdue.isBefore(clock.instant()));
+        return switch (new SnapshotService(agent, clock).overdueAt()) {
+            case Ok(Instant overdue) -> Optional.of(overdue.isBefore(clock.instant()));
+            case Failed<?> _ -> Optional.of(true);
+        };
     }
 
     private Optional<AlarmFacts.Certificates> certificates() {

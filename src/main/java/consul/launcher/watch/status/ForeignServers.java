@@ -1,6 +1,8 @@
 package consul.launcher.watch.status;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
@@ -9,6 +11,7 @@ import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.ServerAnswers;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.watch.formation.FormationRule;
+import consul.launcher.watch.health.AgentObservation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/// Finds the servers of another cluster in a server's gossip pool.
+/// Finds the servers of another cluster in a server's gossip pool. It names only those whose answers prove that.
 ///
 /// Gossip keeps trying a failed member's address. If an agent of another cluster gets that address, and no gossip key
 /// keeps them apart, both pools merge, and each leader adds the other's servers to its raft configuration.
@@ -33,7 +36,7 @@ public record ForeignServers(ConsulClient agent, ServerAnswers answers, Deadline
         }
         String found = "gossip has servers of another cluster (" + String.join(", ", names) + ")";
         Optional<Problem> bootstraps = FormationRule.separateBootstraps(
-                answers.knownMembers(), () -> deadline.ask(agent::peers).join().toOptional());
+                answers.knownMembers(), () -> deadline.ask(agent::peers).join());
         if (bootstraps.isPresent()) {
             return Optional.of(found + ": " + bootstraps.get().what());
         }
@@ -43,7 +46,10 @@ public record ForeignServers(ConsulClient agent, ServerAnswers answers, Deadline
 
     /// False if that isn't known.
     public boolean lacksGossipKey() {
-        return deadline.ask(agent::encryptsGossip).join() instanceof ApiAnswer.Ok(Boolean encrypts) && !encrypts;
+        return switch (deadline.ask(agent::encryptsGossip).join()) {
+            case Ok(Boolean encrypts) -> !encrypts;
+            case Failed<?> _ -> false;
+        };
     }
 
     /// Whether both have raft data, and no voter in common. Non-voters don't count, since a leader adds any server.
@@ -65,9 +71,7 @@ public record ForeignServers(ConsulClient agent, ServerAnswers answers, Deadline
         Map<String, CompletableFuture<Boolean>> verdicts = new TreeMap<>();
         Optional<String> ownDomain = hasSurplus() ? trustDomain(agent) : Optional.empty();
         answers.byServer().forEach((server, answer) -> {
-            if (answer instanceof ApiAnswer.Ok(AgentReport report) && haveOtherVoters(own, report)) {
-                verdicts.put(server.name(), CompletableFuture.completedFuture(true));
-            } else if (!own.isFrom(server)) {
+            if (!own.isFrom(server)) {
                 verdicts.put(
                         server.name(), Deadline.inBackground(() -> showsOtherCluster(server, answer, own, ownDomain)));
             }
@@ -93,31 +97,38 @@ public record ForeignServers(ConsulClient agent, ServerAnswers answers, Deadline
     /// Makes only requests that need no token, because another cluster doesn't know this cluster's tokens.
     private boolean showsOtherCluster(
             Member server, ApiAnswer<AgentReport> answer, AgentReport own, Optional<String> ownDomain) {
-        if (answer instanceof ApiAnswer.Unreachable) {
-            return false;
-        }
         ConsulClient other = agent.at(server.address(), deadline.requestTimeout());
-        if (!(answer instanceof ApiAnswer.Ok) && followsOtherLeader(other, own)) {
-            return true;
-        }
+        return switch (answer) {
+            case Ok(AgentReport report) -> haveOtherVoters(own, report) || hasOtherTrustDomain(other, ownDomain);
+            case ApiAnswer.Unreachable<?> _ -> false;
+            case Failed<?> _ -> followsOtherLeader(other, own) || hasOtherTrustDomain(other, ownDomain);
+        };
+    }
+
+    private boolean hasOtherTrustDomain(ConsulClient other, Optional<String> ownDomain) {
         return ownDomain.isPresent()
-                && !trustDomain(other).orElse(ownDomain.get()).equals(ownDomain.get());
+                && trustDomain(other)
+                        .filter(domain -> !domain.equals(ownDomain.get()))
+                        .isPresent();
     }
 
     /// Only a server with a leader knows the current voters.
     private boolean followsOtherLeader(ConsulClient other, AgentReport own) {
-        String leader = leaderOf(other);
-        boolean isOurs = own.voters().stream().anyMatch(voter -> voter.address().equals(leader));
-        return !leader.isEmpty() && !isOurs && !leaderOf(agent).isEmpty();
+        List<String> ours = own.voters().stream().map(RaftServer::address).toList();
+        return leaderOf(other).filter(leader -> !ours.contains(leader)).isPresent()
+                && leaderOf(agent).isPresent();
     }
 
-    private String leaderOf(ConsulClient server) {
-        return deadline.ask(server::leader).join().toOptional().orElse("");
+    private Optional<String> leaderOf(ConsulClient server) {
+        return AgentObservation.of(deadline.ask(server::leader).join()).knownLeader();
     }
 
     /// Without TLS, one cluster's leader takes over the other cluster's servers. They then share its raft
     /// configuration, but each server keeps its old data, and with it the trust domain of its original cluster.
     private Optional<String> trustDomain(ConsulClient server) {
-        return deadline.ask(server::trustDomain).join().toOptional().filter(domain -> !domain.isEmpty());
+        return switch (deadline.ask(server::trustDomain).join()) {
+            case Ok(String domain) when !domain.isEmpty() -> Optional.of(domain);
+            case Ok<String> _, Failed<String> _ -> Optional.empty();
+        };
     }
 }

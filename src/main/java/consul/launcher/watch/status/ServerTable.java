@@ -1,6 +1,7 @@
 package consul.launcher.watch.status;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.AgentReport;
@@ -91,7 +92,7 @@ public record ServerTable(List<Row> rows, int expected, boolean isClientShutOut)
         rows.sort(Comparator.comparing(Row::name));
         boolean isShutOut = answers.isFromClientWithoutAccess()
                 && answers.byServer().values().stream()
-                        .noneMatch(answer -> answer instanceof ApiAnswer.Ok || answer instanceof ApiAnswer.Denied);
+                        .allMatch(answer -> answer instanceof Failed && !(answer instanceof ApiAnswer.Denied));
         return new ServerTable(rows, Member.clusterSize(members, size), isShutOut);
     }
 
@@ -105,9 +106,7 @@ public record ServerTable(List<Row> rows, int expected, boolean isClientShutOut)
     /// Another cluster's log says nothing about the votes and the lag in this one.
     private static List<AgentReport> ofOwnRaft(ServerAnswers answers) {
         List<AgentReport> reports = new ArrayList<>(answers.reports());
-        if (answers.self() instanceof ApiAnswer.Ok(AgentReport own)) {
-            reports.removeIf(other -> ForeignServers.haveOtherVoters(own, other));
-        }
+        answers.ownReport().ifPresent(own -> reports.removeIf(other -> ForeignServers.haveOtherVoters(own, other)));
         return reports;
     }
 

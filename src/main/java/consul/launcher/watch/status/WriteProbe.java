@@ -1,6 +1,8 @@
 package consul.launcher.watch.status;
 
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.HttpRestriction;
@@ -152,22 +154,25 @@ public final class WriteProbe {
     }
 
     private String leaderAfter(String known, Deadline deadline) {
-        ApiAnswer<String> named = deadline.ask(agent::leader).join();
-        return named.isLate() ? known : named.toOptional().orElse("");
+        return switch (deadline.ask(agent::leader).join()) {
+            case Ok(String named) -> named;
+            case Failed<?> failure when failure.isLate() -> known;
+            // An agent that has ended takes no write either.
+            case Failed<?> _ -> "";
+        };
     }
 
     private Optional<WriteResult> send() {
-        ApiAnswer<Boolean> answer = new StateClient(agent).writeNothing(WRITE_TIMEOUT);
-        if (answer instanceof ApiAnswer.Ok(Boolean mayWrite)) {
-            return Optional.of(mayWrite ? new WriteResult.Committed() : WriteResult.NotChecked.DENIED);
-        }
-        if (answer instanceof ApiAnswer.Denied) {
-            return Optional.of(answer.restriction().map(RESTRICTED::get).orElse(UNKNOWN_TOKEN));
-        }
-        if (answer.describe().contains(ApiAnswer.FORBIDDEN_ON_SOCKET)) {
-            return Optional.ofNullable(RESTRICTED.get(HttpRestriction.WRITES));
-        }
-        boolean hasFailed = !Readiness.reachesLeader(answer) || answer.exceedsConnectionLimit();
-        return hasFailed ? Optional.empty() : Optional.of(new WriteResult.NotChecked(answer.describe()));
+        return switch (new StateClient(agent).writeNothing(WRITE_TIMEOUT)) {
+            case Ok(Boolean mayWrite) ->
+                Optional.of(mayWrite ? new WriteResult.Committed() : WriteResult.NotChecked.DENIED);
+            case ApiAnswer.Denied<?> denial ->
+                Optional.of(denial.restriction().map(RESTRICTED::get).orElse(UNKNOWN_TOKEN));
+            case Failed<?> failure
+            when failure.isForbiddenOnSocket() -> Optional.ofNullable(RESTRICTED.get(HttpRestriction.WRITES));
+            case Failed<?> failure
+            when !Readiness.reachesLeader(failure) || failure.exceedsConnectionLimit() -> Optional.empty();
+            case Failed<?> failure -> Optional.of(new WriteResult.NotChecked(failure.describe()));
+        };
     }
 }

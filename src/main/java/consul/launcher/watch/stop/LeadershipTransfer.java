@@ -2,6 +2,8 @@ package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
@@ -10,11 +12,13 @@ import consul.launcher.agent.version.ConsulTrait;
 import consul.launcher.common.log.Log;
 import consul.launcher.watch.context.Threads;
 import consul.launcher.watch.duty.ApiFeature;
+import consul.launcher.watch.health.AgentObservation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -54,17 +58,16 @@ public final class LeadershipTransfer {
 
     private void transferIfLeader() throws InterruptedException {
         // Ask for the leader first: a request with a token may block while there is no leader.
-        String leader = knownLeader();
+        Optional<String> leader = knownLeader();
         if (leader.isEmpty()) {
             return;
         }
-        ApiAnswer<AgentSelf> answer = agent.self();
-        if (answer instanceof ApiAnswer.Denied) {
-            log.info("if this server is the leader, it can't hand leadership over: " + explain(answer));
-        }
-        // A follower would forward the request, and so take the leadership away from another server.
-        if (answer instanceof ApiAnswer.Ok(AgentSelf self) && self.isLeader()) {
-            transfer(self, leader);
+        switch (agent.self()) {
+            case Ok(AgentSelf self) when self.isLeader() -> transfer(self, leader.get());
+            case ApiAnswer.Denied<?> denial ->
+                log.info("if this server is the leader, it can't hand leadership over: " + explain(denial));
+            // A follower would forward the request, and so take the leadership away from another server.
+            case Ok<AgentSelf> _, Failed<AgentSelf> _ -> {}
         }
     }
 
@@ -90,7 +93,7 @@ public final class LeadershipTransfer {
             return false;
         }
         for (RaftServer voter : longestLogFirst(self.otherVoters())) {
-            if (abandoned || !knownLeader().equals(ownAddress)) {
+            if (abandoned || !knownLeader().equals(Optional.of(ownAddress))) {
                 return false;
             }
             ConsulClient asked = noRoute ? agent.at(Member.host(voter.address()), OTHERS_TIMEOUT) : agent;
@@ -104,7 +107,9 @@ public final class LeadershipTransfer {
     /// The order in which raft itself picks a successor. A transfer to a stalled voter blocks writes until it times
     /// out.
     private List<RaftServer> longestLogFirst(List<RaftServer> voters) {
-        List<AutopilotServer> servers = agent.autopilotHealth().toOptional().orElse(List.of());
+        if (!(agent.autopilotHealth() instanceof Ok(List<AutopilotServer> servers))) {
+            return voters;
+        }
         Map<String, Long> lastIndexes = new HashMap<>();
         servers.forEach(server -> lastIndexes.put(server.id(), server.lastIndex()));
         Comparator<RaftServer> byLog = Comparator.comparing(voter -> lastIndexes.getOrDefault(voter.id(), 0L));
@@ -112,35 +117,36 @@ public final class LeadershipTransfer {
     }
 
     private static boolean succeeded(ApiAnswer<Boolean> answer) {
-        return answer instanceof ApiAnswer.Ok(Boolean success) && success;
+        return switch (answer) {
+            case Ok(Boolean success) -> success;
+            case Failed<?> _ -> false;
+        };
     }
 
     /// Consul answers before the successor is elected, and the election may need this server's vote.
     private void awaitSuccessor(String ownAddress) throws InterruptedException {
         while (!abandoned) {
-            String leader = knownLeader();
-            if (!leader.isEmpty() && !leader.equals(ownAddress)) {
-                log.info("leadership handed over to " + leader);
+            Optional<String> successor = knownLeader().filter(leader -> !leader.equals(ownAddress));
+            if (successor.isPresent()) {
+                log.info("leadership handed over to " + successor.get());
                 return;
             }
             Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    private String knownLeader() {
-        return agent.leader().toOptional().orElse("");
+    private Optional<String> knownLeader() {
+        return AgentObservation.of(agent.leader()).knownLeader();
     }
 
-    private static String explain(ApiAnswer<?> failure) {
-        if (failure instanceof ApiAnswer.Denied) {
-            return ApiFeature.withRemedy(failure);
-        }
-        if (failure.isRefusedWith(404) || failure.isRefusedWith(405)) {
-            return "that needs Consul " + ConsulTrait.LEADERSHIP_TRANSFER.firstReleases() + " or newer";
-        }
-        if (failure instanceof ApiAnswer.Ok) {
-            return "Consul didn't succeed";
-        }
-        return failure.describe();
+    private static String explain(ApiAnswer<?> answer) {
+        return switch (answer) {
+            case Ok<?> _ -> "Consul didn't succeed";
+            case ApiAnswer.Denied<?> _ -> ApiFeature.withRemedy(answer);
+            case Failed<?> _
+            when answer.isRefusedWith(404) || answer.isRefusedWith(405) ->
+                "that needs Consul " + ConsulTrait.LEADERSHIP_TRANSFER.firstReleases() + " or newer";
+            case Failed<?> _ -> answer.describe();
+        };
     }
 }

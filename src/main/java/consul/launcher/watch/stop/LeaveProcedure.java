@@ -2,6 +2,7 @@ package consul.launcher.watch.stop;
 
 import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.agent.api.AutopilotServer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.servers.VoterProgress;
@@ -239,7 +240,7 @@ public final class LeaveProcedure {
             answer = agent.leave(LEAVE_TIMEOUT);
         }
         // An agent that has left may exit before it answers. An agent that hangs is killed after the stop timeout.
-        if (answer instanceof ApiAnswer.Ok || answer.isLate()) {
+        if (!(answer instanceof Failed) || answer.isLate()) {
             return true;
         }
         if (!ended.getAsBoolean()) {

@@ -70,21 +70,19 @@ final class RaftRemoval {
         if (denied) {
             return;
         }
-        ApiAnswer<String> answer = server.removePeer(self.nodeId());
-        removed = answer instanceof ApiAnswer.Ok || isUnknownToLeader(answer);
-        denied = answer instanceof ApiAnswer.Denied;
-        if (denied) {
-            log.warn("this server leaves by gossip alone, and stays a voter if the leader misses that: "
-                    + ApiFeature.withRemedy(answer));
-        } else if (!removed) {
-            log.info("the leader hasn't removed this server from the raft configuration: " + answer.describe());
+        switch (server.removePeer(self.nodeId())) {
+            case Ok<String> _ -> removed = true;
+            // A stalled server never stores the removal, so it goes on listing a server that the leader has removed.
+            case ApiAnswer.Refused(int _, String text)
+            when text.contains("not found in the Raft configuration") -> removed = true;
+            case ApiAnswer.Denied<?> denial -> {
+                denied = true;
+                log.warn("this server leaves by gossip alone, and stays a voter if the leader misses that: "
+                        + ApiFeature.withRemedy(denial));
+            }
+            case Failed<?> failure ->
+                log.info("the leader hasn't removed this server from the raft configuration: " + failure.describe());
         }
-    }
-
-    /// A stalled server never stores the removal, so it goes on listing a server that the leader has removed.
-    private static boolean isUnknownToLeader(ApiAnswer<String> answer) {
-        return answer instanceof ApiAnswer.Refused<String> refused
-                && refused.text().contains("not found in the Raft configuration");
     }
 
     boolean isRemoved() {

@@ -1,6 +1,7 @@
 package consul.launcher.watch.stop;
 
-import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.data.SnapshotParts;
 import consul.launcher.agent.data.SnapshotRoom;
@@ -62,8 +63,10 @@ public record SnapshotBeforeStop(ConsulClient agent, SnapshotParts parts, boolea
 
     /// Returns why there is no snapshot; empty if there is one.
     private Optional<String> take(Duration limit) {
-        ApiAnswer<?> answer = agent.takeLocalSnapshot(limit);
-        return answer instanceof ApiAnswer.Ok ? Optional.empty() : Optional.of(answer.describe());
+        return switch (agent.takeLocalSnapshot(limit)) {
+            case Ok<?> _ -> Optional.empty();
+            case Failed<?> failure -> Optional.of(failure.describe());
+        };
     }
 
     private void logOmission(String why) {

@@ -511,6 +511,6 @@ final class ConsulClientTest {
 
     private static Optional<String> problemOfVote(ConsulClient client) {
         ApiAnswer<Optional<String>> vote = ConditionProbe.problemOfVote(client);
-        return vote.toOptional().orElseGet(() -> Optional.of(vote.describe()));
+        return vote instanceof ApiAnswer.Ok(Optional<String> problem) ? problem : Optional.of(vote.describe());
     }
 }

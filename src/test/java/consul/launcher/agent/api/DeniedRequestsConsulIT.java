@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Running;
@@ -128,7 +129,7 @@ final class DeniedRequestsConsulIT {
     }
 
     private void allow(String rules) {
-        Optional<String> id = acl().policies().toOptional().orElseThrow().stream()
+        Optional<String> id = Answers.value(acl().policies()).stream()
                 .filter(AclClient.Entry::isManaged)
                 .map(AclClient.Entry::id)
                 .findFirst();

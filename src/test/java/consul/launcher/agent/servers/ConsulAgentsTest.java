@@ -9,6 +9,7 @@ import consul.launcher.agent.api.AgentSelf;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Member;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.FakeAgent;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +48,7 @@ final class ConsulAgentsTest {
     }
 
     private static AgentReport report(ApiAnswer<AgentReport> answer) {
-        return answer.toOptional().orElseThrow(() -> new AssertionError(answer.describe()));
+        return Answers.value(answer);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.servers.Voters.State;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.FakeAgent;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ final class VoterProgressTest {
     }
 
     private State judge(boolean mayWait) {
-        Voters voters = progress.judge(agent.open(), () -> mayWait).toOptional().orElseThrow();
+        Voters voters = Answers.value(progress.judge(agent.open(), () -> mayWait));
         return voters.find(FOLLOWER).orElseThrow().state();
     }
 

@@ -15,6 +15,7 @@ import consul.launcher.common.log.Log;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.operator.raft.OutageSnapshot;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.RealConsul;
@@ -141,7 +142,7 @@ final class LauncherFilesConsulIT {
         try (Running running = agent(home.resolve("data"))) {
             awaitLeader(running);
             Agents agents = agents();
-            Member server = agents.members().toOptional().orElseThrow().getFirst();
+            Member server = Answers.value(agents.members()).getFirst();
 
             assertEquals(INSTANCE, Eventually.value(() -> "its metadata", () -> agents.registeredInstance(server)));
         }

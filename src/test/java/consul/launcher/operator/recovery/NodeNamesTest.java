@@ -19,6 +19,7 @@ import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.aws.Ec2Instance.State;
 import consul.launcher.operator.blockers.RecoveryBlockersExam;
 import consul.launcher.operator.ledger.LedgerFile;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.Eventually;
 import java.io.IOException;
 import java.time.Duration;
@@ -343,12 +344,12 @@ final class NodeNamesTest {
 
     private List<String> problemsOfCoverage() {
         Map<Member, ApiAnswer<AgentReport>> byServer = new HashMap<>();
-        for (Member server : it.members().toOptional().orElseThrow()) {
+        for (Member server : Answers.value(it.members())) {
             it.ask(List.of(server.address()), Duration.ZERO).forEach((_, answer) -> byServer.put(server, answer));
         }
         var answers = new ServerAnswers(it.self(), it.members(), byServer);
         var exam = new RecoveryBlockersExam(answers, it, new Deadline(Eventually.PATIENCE));
-        return exam.problems(() -> it.tagged(Duration.ZERO)).toOptional().orElseThrow().stream()
+        return Answers.value(exam.problems(() -> it.tagged(Duration.ZERO))).stream()
                 .map(Problem::what)
                 .toList();
     }

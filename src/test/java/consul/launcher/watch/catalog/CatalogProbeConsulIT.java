@@ -10,6 +10,7 @@ import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.common.variable.Problem;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.Eventually;
 import consul.launcher.testkit.LocalAgent;
 import consul.launcher.testkit.LocalCluster;
@@ -63,7 +64,7 @@ final class CatalogProbeConsulIT extends CatalogFaults {
 
         assertEquals(200, server.put("/v1/agent/service/register", json(WITH_SIDECAR)));
 
-        CatalogObservation seen = observe(server).toOptional().orElseThrow();
+        CatalogObservation seen = Answers.value(observe(server));
         assertEquals(Set.of("a/b~c", "a/b~c-sidecar-proxy"), seen.services());
         assertEquals(Set.of(), seen.differences());
         String said = plain.ask(server, "doctor").exits(0).stdout();
@@ -79,8 +80,7 @@ final class CatalogProbeConsulIT extends CatalogFaults {
 
         awaitMatch(withAcls, client);
 
-        assertEquals(
-                Set.of("open-1"), observe(client).toOptional().orElseThrow().services());
+        assertEquals(Set.of("open-1"), Answers.value(observe(client)).services());
     }
 
     @Test
@@ -148,10 +148,9 @@ final class CatalogProbeConsulIT extends CatalogFaults {
     }
 
     private CatalogMatch match(LocalAgent agent) {
-        return observe(agent)
-                .toOptional()
-                .map(seen -> CatalogMatch.UNKNOWN.after(seen, Instant.EPOCH))
-                .orElse(CatalogMatch.UNKNOWN);
+        return observe(agent) instanceof ApiAnswer.Ok(CatalogObservation seen)
+                ? CatalogMatch.UNKNOWN.after(seen, Instant.EPOCH)
+                : CatalogMatch.UNKNOWN;
     }
 
     /// A new probe each time, since one that was denied skips observations.

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.Member;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.FakeAgent;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -157,7 +158,7 @@ final class CatalogProbeTest {
     }
 
     private Set<Difference> differences() {
-        return probe.observe().toOptional().orElseThrow().differences();
+        return Answers.value(probe.observe()).differences();
     }
 
     private CatalogProbe probeOf(String nodeId) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.common.variable.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +87,8 @@ final class FormationRuleTest {
             s1:bootstrap s2:bootstrap              |                             | false
             """)
     void namesServersInBootstrapModeOnlyIfTheyAreNoPeers(String servers, String peers, boolean names) {
-        Optional<List<String>> known = Optional.ofNullable(peers).map(list -> List.of(list.split(" ")));
+        ApiAnswer<List<String>> known =
+                peers == null ? new ApiAnswer.Refused<>(500, "") : new ApiAnswer.Ok<>(List.of(peers.split(" ")));
 
         Optional<Problem> found = FormationRule.separateBootstraps(Facts.members(servers), () -> known);
 

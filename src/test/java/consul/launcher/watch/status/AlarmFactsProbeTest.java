@@ -14,6 +14,7 @@ import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
+import consul.launcher.testkit.Answers;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
@@ -173,7 +174,7 @@ final class AlarmFactsProbeTest {
 
         var failure = new SnapshotService(agent.open(), InstantSource.system()).failure();
 
-        assertEquals(Optional.of(worked), failure.toOptional().map(Optional::isEmpty));
+        assertEquals(worked, Answers.value(failure).isEmpty());
     }
 
     /// The authority is valid for 365 days.

@@ -3,6 +3,7 @@ package consul.launcher.operator.recovery.simulator;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Agents;
+import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.watch.raftlog.ServerStartRule;
 import java.io.IOException;
@@ -52,8 +53,7 @@ final class SimulatedGate {
         }
         List<String> addresses =
                 found.all().stream().flatMap(it -> it.primaryAddress().stream()).toList();
-        return agents.ask(addresses, Duration.ZERO).values().stream()
-                .flatMap(answer -> answer.toOptional().stream())
-                .toList();
+        return List.copyOf(ConsulAgents.ofThoseThatAnswer(agents.ask(addresses, Duration.ZERO))
+                .values());
     }
 }
