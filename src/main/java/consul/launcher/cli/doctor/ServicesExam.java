@@ -2,6 +2,8 @@ package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.api.AclClient;
 import consul.launcher.agent.api.ApiAnswer;
+import consul.launcher.agent.api.ApiAnswer.Failed;
+import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.CatalogClient;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.config.ExplicitSettings;
@@ -47,22 +49,25 @@ record ServicesExam(ConsulClient agent, ExplicitSettings explicit, DoctorReport 
     private void checkTokens(List<Service> stored) {
         Map<String, List<Service>> byToken = stored.stream().collect(Collectors.groupingBy(Service::token));
         byToken.forEach((token, services) -> {
-            if (!(new AclClient(agent).knows(token) instanceof ApiAnswer.Ok(Boolean isKnown))) {
-                return;
-            }
-            if (!isKnown) {
-                report.problem(
-                        TOPIC,
-                        "the cluster doesn't know the token of " + services + ", so the catalog gets no change",
-                        "first make sure that their applications have a token that exists, or none for the default token; then register them again, as a restart of the applications does");
+            switch (new AclClient(agent).knows(token)) {
+                case Ok(Boolean isKnown) when isKnown -> {}
+                case Ok<Boolean> _ ->
+                    report.problem(
+                            TOPIC,
+                            "the cluster doesn't know the token of " + services + ", so the catalog gets no change",
+                            "first make sure that their applications have a token that exists, or none for the default"
+                                    + " token; then register them again, as a restart of the applications does");
+                case Failed<?> failure ->
+                    report.unchecked(TOPIC, "the token of " + services + " can't be checked: " + failure.describe());
             }
         });
     }
 
     /// A definition in the configuration may have a token, which the API doesn't show.
     private void warnOfServicesWithoutToken(List<Service> withToken) {
-        var catalog = new CatalogClient(agent, CatalogClient.Token.LAUNCHER);
-        if (!(catalog.localServices() instanceof ApiAnswer.Ok(Set<String> all))) {
+        ApiAnswer<Set<String>> answer = new CatalogClient(agent, CatalogClient.Token.LAUNCHER).localServices();
+        if (!(answer instanceof Ok(Set<String> all))) {
+            report.unchecked(TOPIC, "they can't be listed: " + answer.describe());
             return;
         }
         Set<String> ids = new TreeSet<>(all);

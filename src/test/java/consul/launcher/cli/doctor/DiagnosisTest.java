@@ -154,6 +154,16 @@ final class DiagnosisTest {
     }
 
     @Test
+    void doctorSaysThatItCannotListTheServicesThatLackAToken() throws IOException {
+        write("proc/7/cmdline", "consul\0agent\0-data-dir=" + home.resolve("data") + "\0-hcl=acl{enabled=true}\0");
+        own.failing.add("/v1/agent/services");
+
+        run("doctor");
+
+        assertTrue(said().matches("(?s).*verdict: [^\n]*not checked: [^\n]*services.*"), this::said);
+    }
+
+    @Test
     void doctorDoesNotTakeAFailedRequestForAMissingLeader() {
         own.failing.add("/v1/status/leader");
 
