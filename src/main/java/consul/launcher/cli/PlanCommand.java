@@ -54,7 +54,7 @@ record PlanCommand(LauncherContext context) {
         var planner = new LaunchPlanner(context);
         Optional<LaunchPlanResult> running = arguments.isEmpty() ? planRunningAgent(planner) : Optional.empty();
         LaunchPlan plan = running.orElseGet(() -> planner.plan(arguments)).orThrow();
-        LaunchException.throwIfAny(plan.faults(), plan.diagnostics().warnings());
+        LaunchException.throwIfAny(plan.faults(), plan.diagnostics().warningLines());
         return context.printLaidOut(format.apply(plan));
     }
 

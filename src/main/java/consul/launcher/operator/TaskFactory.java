@@ -166,7 +166,7 @@ final class TaskFactory {
     }
 
     private void report(Problem problem) {
-        launcher.send(new Message.FaultReport("settings", problem.what(), problem.line()));
+        launcher.send(new Message.FaultFound("settings", problem.what(), problem.line(), /* isTimeout= */ false));
     }
 
     private Task hook(String name) {

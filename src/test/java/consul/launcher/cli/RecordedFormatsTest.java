@@ -81,7 +81,9 @@ final class RecordedFormatsTest {
     void readsWhatTheBootstrapWaitsFor(int format) throws IOException {
         LauncherFiles files = open(format + "/new-server");
 
-        Optional<String> report = new BootstrapReport(files).read(Instant.EPOCH).map(BootstrapReport.Wait::line);
+        Optional<String> report = new BootstrapReport(files)
+                .read(Instant.EPOCH)
+                .map(wait -> wait.line().text());
 
         assertEquals(
                 format < 9

@@ -21,8 +21,6 @@ public record AclClient(ConsulClient agent) {
     /// The description of the policies and tokens that the launcher creates, by which it recognises them.
     public static final String DESCRIPTION = "Managed by consul-launcher";
 
-    private static final String ACL_READ = "acl = \"read\"";
-
     private static final String TOKEN_SELF = "/v1/acl/token/self";
 
     /// A policy, or a token.
@@ -96,11 +94,11 @@ public record AclClient(ConsulClient agent) {
     }
 
     public ApiAnswer<List<Entry>> policies() {
-        return agent.transport().list(get("/v1/acl/policies").needing(ACL_READ), json -> Entry.of(json, "ID"));
+        return agent.transport().list(get("/v1/acl/policies").needing(AclRule.ACL_READ), json -> Entry.of(json, "ID"));
     }
 
     public ApiAnswer<String> rules(Entry policy) {
-        ApiRequest request = get("/v1/acl/policy/" + policy.id()).needing(ACL_READ);
+        ApiRequest request = get("/v1/acl/policy/" + policy.id()).needing(AclRule.ACL_READ);
         return agent.transport().json(request, json -> json.path("Rules").asText());
     }
 

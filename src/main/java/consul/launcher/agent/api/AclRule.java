@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /// An ACL rule that a feature of the launcher needs.
-public enum AclRule {
+public enum AclRule implements RequiredRule {
+    ACL_READ("acl", "read"),
     ACL_WRITE("acl", "write"),
     AGENT_READ("agent", "read"),
     AGENT_WRITE("agent", "write"),
@@ -25,14 +26,10 @@ public enum AclRule {
     }
 
     /// As in a policy, for all names: `agent_prefix "" { policy = "read" }`.
+    @Override
     public String text() {
         boolean hasNames = !resource.equals("acl") && !resource.equals("operator");
-        return hasNames ? text(resource + "_prefix", "", access) : resource + " = \"" + access + "\"";
-    }
-
-    /// A rule as in a policy: `key_prefix "app/" { policy = "write" }`.
-    public static String text(String resource, String name, String access) {
-        return resource + " \"" + name + "\" { policy = \"" + access + "\" }";
+        return hasNames ? new Named(resource + "_prefix", "", access).text() : resource + " = \"" + access + "\"";
     }
 
     public boolean isWrite() {

@@ -246,7 +246,7 @@ final class AgentTransport {
         Http http = route == RequestRoute.LOCAL_AGENT
                 ? endpoint.http()
                 : endpoint.http().connectingWithin(OTHER_HOST_CONNECTION);
-        ApiAnswer<T> answer = new Denied<>(request.rule());
+        ApiAnswer<T> answer = new Denied<>(request.ruleText());
         for (String token : endpoint.tokens().forRequest(request, route)) {
             if (denials.isStillDenied(request, token, this)) {
                 continue;
@@ -296,12 +296,12 @@ final class AgentTransport {
 
     private static <T> ApiAnswer<T> refusal(ApiRequest request, int status, String body) {
         if (status == 401 || status == 403) {
-            return new Denied<>(request.rule(), HttpRestriction.in(body));
+            return new Denied<>(request.ruleText(), HttpRestriction.in(body));
         }
         // Without that timeout the request would still hang, and a write may yet be applied. So this is no refusal.
         if (status == 500 && body.contains(ApiAnswer.RPC_TIMED_OUT)) {
             String why = "no answer from a server within limits.rpc_client_timeout: " + ApiAnswer.RPC_TIMED_OUT;
-            return new Unreachable<>(why, /* sent= */ true);
+            return new Unreachable<>(why, /* sent= */ true, /* isRpcTimeout= */ true);
         }
         return new Refused<>(status, ScreenText.shortened(body));
     }

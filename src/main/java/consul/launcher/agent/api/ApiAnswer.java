@@ -42,10 +42,15 @@ public sealed interface ApiAnswer<T> {
         }
     }
 
-    /// No answer, or not in time. That includes an agent whose own wait for a server has timed out.
+    /// No answer, or not in time.
     ///
     /// @param sent whether the agent may have acted on the request
-    record Unreachable<T>(String why, boolean sent) implements Failed<T> {}
+    /// @param isRpcTimeout whether it is the agent that got no answer in time, from a server
+    record Unreachable<T>(String why, boolean sent, boolean isRpcTimeout) implements Failed<T> {
+        public Unreachable(String why, boolean sent) {
+            this(why, sent, /* isRpcTimeout= */ false);
+        }
+    }
 
     /// The agent that answers is not the agent that this launcher started, or its identity can't be checked. No request
     /// that changes anything was sent to it.
@@ -87,7 +92,7 @@ public sealed interface ApiAnswer<T> {
 
     /// Whether the answer is late because the agent got none from a server.
     default boolean isRpcTimeout() {
-        return isLate() && describe().contains(RPC_TIMED_OUT);
+        return false;
     }
 
     /// What has forbidden the request whatever its token; empty for any other outcome.
@@ -119,7 +124,9 @@ public sealed interface ApiAnswer<T> {
 
     /// Whether the agent has refused the connection because of its [ConnectionLimit].
     default boolean exceedsConnectionLimit() {
-        return isRefusedWith(429) && describe().contains(ConnectionLimit.REFUSAL);
+        return this instanceof Refused(int status, String text)
+                && status == 429
+                && text.contains(ConnectionLimit.REFUSAL);
     }
 
     /// One line that explains why there is no value. For `Ok` it is the value.

@@ -16,13 +16,11 @@ import java.util.Optional;
 record ApiRequest(
         String method,
         String path,
-        String rule,
+        Optional<RequiredRule> rule,
         String body,
         Optional<Duration> timeout,
         int acceptedStatus,
         Optional<String> token) {
-
-    private static final String NO_RULE = "none";
 
     static ApiRequest get(String path) {
         return of("GET", path);
@@ -41,7 +39,7 @@ record ApiRequest(
     }
 
     private static ApiRequest of(String method, String path) {
-        return new ApiRequest(method, path, NO_RULE, "", Optional.empty(), 200, Optional.empty());
+        return new ApiRequest(method, path, Optional.empty(), "", Optional.empty(), 200, Optional.empty());
     }
 
     /// Encodes a path segment or a query value. A space becomes `%20`, since `+` is a space only in a query.
@@ -49,12 +47,8 @@ record ApiRequest(
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    ApiRequest needing(AclRule needed) {
-        return needing(needed.text());
-    }
-
-    ApiRequest needing(String needed) {
-        return new ApiRequest(method, path, needed, body, timeout, acceptedStatus, token);
+    ApiRequest needing(RequiredRule needed) {
+        return new ApiRequest(method, path, Optional.of(needed), body, timeout, acceptedStatus, token);
     }
 
     ApiRequest withBody(String text) {
@@ -74,7 +68,16 @@ record ApiRequest(
     }
 
     boolean needsToken() {
-        return !rule.equals(NO_RULE);
+        return rule.isPresent();
+    }
+
+    boolean needs(AclRule other) {
+        return rule.equals(Optional.of(other));
+    }
+
+    /// For a denial.
+    String ruleText() {
+        return rule.map(RequiredRule::text).orElse("none");
     }
 
     boolean accepts(int status) {

@@ -78,7 +78,7 @@ final class ApiTokens {
         return switch (route) {
             case LOCAL_AGENT -> true;
             case OTHER_HOST, CONFIGURED_HTTPS -> false;
-            case VERIFIED_SERVER -> request.rule().equals(AclRule.OPERATOR_WRITE.text());
+            case VERIFIED_SERVER -> request.needs(AclRule.OPERATOR_WRITE);
         };
     }
 }

@@ -307,7 +307,7 @@ public final class ConsulClient {
             }
         };
         ApiAnswer<Integer> listed = transport.stream(MEMBERS, body -> JsonList.forEach(body, keepIfWanted));
-        return listed.then(count -> count == 0 ? new Denied<>(MEMBERS.rule()) : new Ok<>(kept));
+        return listed.then(count -> count == 0 ? new Denied<>(MEMBERS.ruleText()) : new Ok<>(kept));
     }
 
     /// The leader's view of its servers; empty in the first seconds after an election. Refused without a leader.

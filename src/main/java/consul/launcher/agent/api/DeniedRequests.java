@@ -20,7 +20,6 @@ final class DeniedRequests {
     private static final Pattern NOT_ALLOWED = Pattern.compile("\"Allow\": ?false");
 
     private static final Pattern KEY_READ = Pattern.compile("/v1/kv/([^?]+)\\?raw.*");
-    private static final Pattern SERVICE_RULE = Pattern.compile("service \"([^\"]+)\" .*\"write\".*");
 
     private record Denial(Permission permission, String token) {}
 
@@ -74,7 +73,7 @@ final class DeniedRequests {
 
     /// Exactly what Consul checks. Empty for a request that no poll repeats, or that Consul filters instead of denying.
     private Optional<Permission> permissionFor(ApiRequest request) {
-        if (request.rule().equals(AclRule.OPERATOR_READ.text())) {
+        if (request.needs(AclRule.OPERATOR_READ)) {
             return Optional.of(AclRule.OPERATOR_READ.on(""));
         }
         if (request.path().equals(ConsulClient.SELF.path())) {
@@ -84,9 +83,11 @@ final class DeniedRequests {
         if (key.matches()) {
             return Optional.of(new Permission("key", "read", key.group(1)));
         }
-        Matcher service = SERVICE_RULE.matcher(request.rule());
-        if (request.method().equals("PUT") && service.matches()) {
-            return Optional.of(new Permission("service", "write", service.group(1)));
+        if (request.method().equals("PUT")
+                && request.rule().orElse(null)
+                        instanceof RequiredRule.Named(String resource, String name, String access)
+                && resource.equals("service")) {
+            return Optional.of(new Permission(resource, access, name));
         }
         return Optional.empty();
     }

@@ -19,7 +19,7 @@ record Permission(String resource, String access, String name) {
                     .put("Segment", permission.name);
         }
         return ApiRequest.post("/v1/internal/acl/authorize")
-                .needing("a valid secret ID")
+                .needing(new RequiredRule.AnyToken())
                 .withBody(body.toString());
     }
 }

@@ -21,7 +21,7 @@ public record StateClient(ConsulClient agent) {
     public static final String CLUSTER_ID = "consul-launcher/cluster";
 
     /// The ACL rule for the launcher's keys.
-    public static final String KEYS = AclRule.text("key_prefix", KEY_PREFIX, "write");
+    public static final RequiredRule KEYS = new RequiredRule.Named("key_prefix", KEY_PREFIX, "write");
 
     /// A check-and-set that always fails, since raft's first entry is never a key.
     private static final String EMPTY_WRITE = """

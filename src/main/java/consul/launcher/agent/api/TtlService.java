@@ -62,7 +62,7 @@ record TtlService(ConsulClient agent, String name) {
         return agent.change(put(path).needing(rule()).withBody(body.toString()));
     }
 
-    private String rule() {
-        return AclRule.text("service", name, "write");
+    private RequiredRule rule() {
+        return new RequiredRule.Named("service", name, "write");
     }
 }

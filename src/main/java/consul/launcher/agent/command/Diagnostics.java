@@ -9,18 +9,11 @@ import java.util.List;
 ///
 /// @param problems errors that stop the launch, each with its remedy
 /// @param faults wrong settings that don't stop the launch, but turn a requested feature off
-/// @param warnings settings that work but are probably not intended
-/// @param refusals those of the warnings that say that Consul will refuse its configuration
 /// @param notes why flags are passed or left out, without values that may be secret
-public record Diagnostics(
-        List<Problem> problems,
-        List<Problem> faults,
-        List<String> warnings,
-        List<Problem> refusals,
-        List<String> notes) {
+public record Diagnostics(List<Problem> problems, List<Problem> faults, List<Warning> warnings, List<String> notes) {
 
     public Diagnostics() {
-        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     public void problem(String what, String remedy) {
@@ -32,13 +25,16 @@ public record Diagnostics(
     }
 
     public void warn(String warning) {
-        warnings.add(warning);
+        warnings.add(new Warning.Advice(warning));
     }
 
-    /// Warns of a setting that Consul will refuse. The launch goes on, since Consul is the judge of its configuration.
+    /// See [Warning.RefusedByConsul].
     public void warnOfRefusal(Problem problem) {
-        refusals.add(problem);
-        warn(problem.line());
+        warnings.add(new Warning.RefusedByConsul(problem));
+    }
+
+    public void warnOfUnreadableFile(String why, String remedy) {
+        warnings.add(new Warning.UnreadableFile(why, remedy));
     }
 
     /// Warns of a wrong value that changes nothing for this agent.
@@ -48,5 +44,9 @@ public record Diagnostics(
 
     public void note(String note) {
         notes.add(note);
+    }
+
+    public List<String> warningLines() {
+        return warnings.stream().map(Warning::line).toList();
     }
 }

@@ -18,9 +18,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.text.ParseException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +57,7 @@ final class ConfigurationFiles {
     private final List<String> misnamed = new ArrayList<>();
 
     /// A set, since the arguments may name the launcher's directory again.
-    private final Set<Problem> invalidJson = new LinkedHashSet<>();
+    private final Map<String, Problem> invalidJson = new LinkedHashMap<>();
 
     /// The bytes that further settings may take in the heap: at first, enough for 30,000 short ones.
     private long room = 6L << 20;
@@ -82,7 +83,7 @@ final class ConfigurationFiles {
                 reader.retryJoin,
                 reader.files,
                 reader.unreadable,
-                List.copyOf(reader.invalidJson),
+                Collections.unmodifiableMap(reader.invalidJson),
                 reader.misnamed,
                 reader.emptied,
                 reader.emptiedEarly);
@@ -208,7 +209,8 @@ final class ConfigurationFiles {
             });
             parsed.retryJoin().forEach(entry -> retryJoin.add(new Setting(entry, "retry_join in " + source)));
         } catch (ConfigurationText.InvalidJsonException e) {
-            invalidJson.add(
+            invalidJson.put(
+                    source,
                     new Problem(source + " is not valid JSON, so Consul will refuse it", "correct " + e.getMessage()));
         } catch (ParseException e) {
             skip(source, String.valueOf(e.getMessage()));

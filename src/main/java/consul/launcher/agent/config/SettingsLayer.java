@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 /// @param retryJoin every entry of `retry_join`, since Consul concatenates lists
 /// @param files the files that they were read from, in Consul's order
 /// @param unreadable a sentence for each text or file that could not be read, and that Consul may accept
-/// @param invalidJson a problem for each file that Consul will refuse for its syntax
+/// @param invalidJson a problem for each file that Consul will refuse for its syntax, by its path or variable
 /// @param misnamed files that seem meant as configuration, and that Consul doesn't read because of their names
 /// @param emptied the keys with an empty value in a late file, which overrides a variable
 /// @param emptiedEarly those with an empty value in an early file, which doesn't
@@ -26,14 +26,14 @@ public record SettingsLayer(
         List<Setting> retryJoin,
         List<Path> files,
         List<String> unreadable,
-        List<Problem> invalidJson,
+        Map<String, Problem> invalidJson,
         List<String> misnamed,
         Map<String, Setting> emptied,
         Set<String> emptiedEarly) {
 
     /// A layer that comes from no file.
     SettingsLayer(Map<String, Setting> settings, List<Setting> retryJoin, List<String> unreadable) {
-        this(settings, retryJoin, List.of(), unreadable, List.of(), List.of(), Map.of(), Set.of());
+        this(settings, retryJoin, List.of(), unreadable, Map.of(), List.of(), Map.of(), Set.of());
     }
 
     static SettingsLayer ofHclArguments(AgentArguments arguments) {

@@ -26,8 +26,8 @@ public record BootstrapReport(LauncherFiles files) {
         BLOCKED_RESTORE
     }
 
-    /// @param line as in the log, with the next step if there is one
-    public record Wait(Cause cause, String line) {
+    /// @param line as in the log
+    public record Wait(Cause cause, ReportLine line) {
 
         public boolean isForRestore() {
             return cause != Cause.EARLIER_CLUSTER;
@@ -48,12 +48,12 @@ public record BootstrapReport(LauncherFiles files) {
     private static Wait parse(String text) {
         List<String> lines = text.lines().toList();
         Cause cause = lines.size() > 1 ? Cause.valueOf(lines.getLast()) : Cause.EARLIER_CLUSTER;
-        return new Wait(cause, lines.getFirst());
+        return new Wait(cause, ReportLine.parse(lines.getFirst()));
     }
 
     public void write(Wait wait) {
         try {
-            files.write(FILE, wait.line().replace('\n', ' ') + "\n" + wait.cause() + "\n");
+            files.write(FILE, wait.line().text().replace('\n', ' ') + "\n" + wait.cause() + "\n");
         } catch (IOException e) {
             // The log has the line too, and the ledger warns of the directory.
         }

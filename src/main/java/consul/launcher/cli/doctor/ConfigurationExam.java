@@ -109,8 +109,7 @@ final class ConfigurationExam {
         List<File> files = new ArrayList<>();
         for (Path file : read.files()) {
             // The launcher reports invalid JSON itself, with the line and column that Consul doesn't give.
-            boolean isReported =
-                    read.invalidJson().stream().anyMatch(found -> found.what().startsWith(file + " "));
+            boolean isReported = read.invalidJson().containsKey(file.toString());
             if (isReported || replaced.contains(file) || !Files.isRegularFile(file) || !Files.isReadable(file)) {
                 continue;
             }

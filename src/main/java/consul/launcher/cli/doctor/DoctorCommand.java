@@ -6,6 +6,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.cli.health.FormationSurvey;
 import consul.launcher.cli.health.OutageSurvey;
 import consul.launcher.cli.health.RestoreSurvey;
@@ -171,7 +172,7 @@ public final class DoctorCommand {
 
     private FormationExam beginFormation(ConsulClient agent) {
         var bootstrap = new BootstrapReport(new LauncherFiles(target.dataDirectory()));
-        Supplier<Optional<String>> bootstrapWait =
+        Supplier<Optional<ReportLine>> bootstrapWait =
                 () -> bootstrap.read(context.clock().instant()).map(BootstrapReport.Wait::line);
         return new FormationExam(agent, new FormationSurvey(target)::take, bootstrapWait, deadline, report);
     }

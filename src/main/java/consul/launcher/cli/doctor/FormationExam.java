@@ -8,9 +8,9 @@ import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.agent.api.Deadline;
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.api.PeerList;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.operator.task.Decision;
 import consul.launcher.watch.formation.FormationCause;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationProbe;
@@ -46,7 +46,7 @@ final class FormationExam {
     private static final Pattern OTHER_PORT = Pattern.compile(":(8300|850[0-3]|8600)$");
 
     private final ConsulClient agent;
-    private final Supplier<Optional<String>> bootstrapWait;
+    private final Supplier<Optional<ReportLine>> bootstrapWait;
     private final Deadline deadline;
     private final DoctorReport report;
     private final CompletableFuture<ApiAnswer<Optional<FormationFacts>>> facts;
@@ -58,7 +58,7 @@ final class FormationExam {
     FormationExam(
             ConsulClient agent,
             Function<ConsulClient, ApiAnswer<Optional<FormationFacts>>> survey,
-            Supplier<Optional<String>> bootstrapWait,
+            Supplier<Optional<ReportLine>> bootstrapWait,
             Deadline deadline,
             DoctorReport report) {
         this.agent = agent;
@@ -77,7 +77,7 @@ final class FormationExam {
 
     /// Comes first, since Consul's warnings are then only about the instances that the launcher waits for.
     private Optional<Problem> ofBootstrap() {
-        Optional<String> line = bootstrapWait.get();
+        Optional<ReportLine> line = bootstrapWait.get();
         if (line.isEmpty() || PeerList.of(agent.peers()) != PeerList.EMPTY) {
             return Optional.empty();
         }
@@ -85,9 +85,8 @@ final class FormationExam {
     }
 
     /// @param line of the [BootstrapReport]
-    static Problem ofWait(String line) {
-        String[] parts = line.split(Pattern.quote(Decision.Blocked.NEXT), 2);
-        return new Problem(NO_LEADER + parts[0], parts.length == 2 ? parts[1] : AgentDiagnosis.ASK_AGAIN);
+    static Problem ofWait(ReportLine line) {
+        return new Problem(NO_LEADER + line.what(), line.nextStep().orElse(AgentDiagnosis.ASK_AGAIN));
     }
 
     private Optional<Problem> ofFormation(Optional<List<String>> otherTagged) {

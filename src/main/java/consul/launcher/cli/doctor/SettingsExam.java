@@ -1,10 +1,10 @@
 package consul.launcher.cli.doctor;
 
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.command.Warning;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.config.SettingsLayer;
 import consul.launcher.common.variable.Problem;
-import consul.launcher.start.advice.AgentAdvice;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.start.plan.LaunchPlanResult;
@@ -19,8 +19,6 @@ import java.util.Optional;
 /// @param running the arguments of the running agent, if that is the one to check
 record SettingsExam(
         LauncherContext context, LaunchPlanResult planned, Optional<List<String>> running, DoctorReport report) {
-
-    private static final String IF_LAUNCHED = ", which matters only once the launcher starts this Consul";
 
     void run() {
         List<Problem> ofDirectories = new ArrayList<>();
@@ -58,16 +56,22 @@ record SettingsExam(
     /// @param isForeign whether another entry point has started the running agent, perhaps as another user than the
     ///     launcher would
     void reportWarnings(boolean isForeign) {
-        List<String> warnings = switch (planned) {
-            case LaunchPlan plan -> new ArrayList<>(plan.diagnostics().warnings());
-            case LaunchPlanResult.Refused refused -> new ArrayList<>(refused.details());
-        };
-        warnings.removeAll(planned.faults().stream().map(Problem::line).toList());
-        warnings.removeAll(refusals().stream().map(Problem::line).toList());
-        if (isForeign) {
-            warnings.replaceAll(warning -> warning.replace(AgentAdvice.WONT_START, IF_LAUNCHED));
+        List<Problem> reported = refusals();
+        for (Warning warning : warnings()) {
+            switch (warning) {
+                case Warning.RefusedByConsul(Problem problem) when reported.contains(problem) -> {}
+                case Warning.UnreadableFile file
+                when isForeign -> report.warning("settings", file.lineUnlessLaunched());
+                case Warning _ -> report.warning("settings", warning.line());
+            }
         }
-        warnings.forEach(warning -> report.warning("settings", warning));
+    }
+
+    private List<Warning> warnings() {
+        return switch (planned) {
+            case LaunchPlan plan -> plan.diagnostics().warnings();
+            case LaunchPlanResult.Refused refused -> refused.warnings();
+        };
     }
 
     /// What Consul will refuse. A running agent reads only the files that its own arguments name, while the plan
@@ -76,8 +80,16 @@ record SettingsExam(
         if (running.isPresent()) {
             SettingsLayer read = ExplicitSettings.of(running.get()).ofFiles();
             // A relative path may lead to other files from the agent's working directory.
-            return read.files().stream().allMatch(Path::isAbsolute) ? read.invalidJson() : List.of();
+            return read.files().stream().allMatch(Path::isAbsolute)
+                    ? List.copyOf(read.invalidJson().values())
+                    : List.of();
         }
-        return planned instanceof LaunchPlan plan ? plan.diagnostics().refusals() : List.of();
+        List<Problem> refusals = new ArrayList<>();
+        for (Warning warning : warnings()) {
+            if (planned instanceof LaunchPlan && warning instanceof Warning.RefusedByConsul(Problem problem)) {
+                refusals.add(problem);
+            }
+        }
+        return refusals;
     }
 }

@@ -60,7 +60,7 @@ public final class ReadyCommand implements Callable<Integer> {
             AgentObservation seen = new AgentObserver(target, agent).take();
             if (!seen.hasLeader()) {
                 Optional<PendingRestore> restore = new RestoreSurvey(target, context.clock()).read();
-                return restore.map(PendingRestore::line).or(() -> Readiness.problem(seen));
+                return restore.map(pending -> pending.line().text()).or(() -> Readiness.problem(seen));
             }
             Optional<String> problem = Readiness.problem(seen);
             return voter ? problem.or(() -> problemOfVote(agent)) : problem;

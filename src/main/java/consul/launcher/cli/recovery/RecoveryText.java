@@ -1,6 +1,7 @@
 package consul.launcher.cli.recovery;
 
 import consul.launcher.agent.data.RecoveryJournal.PeersFile;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.cli.terminal.Row;
 import consul.launcher.cli.terminal.Terminal;
 import consul.launcher.cli.terminal.Tone;
@@ -8,7 +9,6 @@ import consul.launcher.common.log.Docs;
 import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.operator.recovery.OutageReport;
-import consul.launcher.operator.task.Decision;
 import consul.launcher.watch.formation.FormationCause;
 import consul.launcher.watch.formation.FormationFacts;
 import consul.launcher.watch.formation.FormationRule;
@@ -82,8 +82,7 @@ record RecoveryText(Terminal terminal) {
 
     /// The first lines for a new server that waits for a restore.
     String restore(PendingRestore restore) {
-        String[] parts = restore.line().split(Pattern.quote(Decision.Blocked.NEXT), 2);
-        return noLeader(parts[0], parts.length == 2 ? parts[1] : PendingRestore.WAIT);
+        return noLeader(restore.line().what(), restore.line().nextStep().orElse(PendingRestore.WAIT));
     }
 
     private static boolean hasStep(Optional<OutageReport> report) {
@@ -117,7 +116,9 @@ record RecoveryText(Terminal terminal) {
         String text = LEAD.matcher(line).replaceFirst("");
         String lead = line.substring(0, line.length() - text.length());
         Row row = lead.isEmpty() ? terminal.row() : terminal.row().cell(lead.strip(), lead.length(), Tone.PLAIN);
-        String[] parts = text.split(Pattern.quote(Decision.Blocked.NEXT), 2);
-        return parts.length == 2 ? row.finding(parts[0], parts[1]) : row.text(text, Tone.PLAIN);
+        ReportLine parts = ReportLine.parse(text);
+        return parts.nextStep().isPresent()
+                ? row.finding(parts.what(), parts.nextStep().get())
+                : row.text(text, Tone.PLAIN);
     }
 }

@@ -125,7 +125,7 @@ record WaitingServerRestore(LauncherContext context, SnapshotAccess access, Laun
     }
 
     private String reportedLine() {
-        return report().map(Wait::line).orElse("see 'consul-launcher status'");
+        return report().map(wait -> wait.line().text()).orElse("see 'consul-launcher status'");
     }
 
     private Optional<Wait> report() {

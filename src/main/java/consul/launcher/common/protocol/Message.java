@@ -48,23 +48,23 @@ public sealed interface Message {
 
     /// A fault that any duty may find. The launcher logs it, because only the launcher knows what earlier operator
     /// processes have already reported.
-    ///
-    /// @param fault identifies the fault, whatever the wording of the line; an empty string if the topic has no
-    ///     fault
-    record FaultReport(String topic, String fault, String line) implements Message {
-
-        /// What the line says of a request to AWS that has timed out.
-        public static final String TIMED_OUT = "no answer in time";
+    sealed interface FaultReport extends Message {
 
         /// Warns of a new fault, and logs when a topic's faults are fixed.
-        public void logIfNew(Log log) {
-            if (fault.isEmpty()) {
-                log.fixed(topic, line);
-            } else {
-                log.warnOnce(topic, fault, line);
+        default void logIfNew(Log log) {
+            switch (this) {
+                case FaultFound found -> log.warnOnce(found.topic(), found.fault(), found.line());
+                case FaultGone(String topic, String line) -> log.fixed(topic, line);
             }
         }
     }
+
+    /// @param fault identifies the fault, whatever the wording of the line
+    /// @param isTimeout whether a request to AWS got no answer in time
+    record FaultFound(String topic, String fault, String line, boolean isTimeout) implements FaultReport {}
+
+    /// The topic has no fault.
+    record FaultGone(String topic, String line) implements FaultReport {}
 
     /// Reports a checked prerequisite to the launcher, which keeps the state of the protections.
     record Observed(Prerequisite.Observation observation) implements Message {}

@@ -6,7 +6,8 @@ import consul.launcher.common.json.Json;
 import consul.launcher.common.json.JsonException;
 import consul.launcher.common.protocol.Message.Assignment;
 import consul.launcher.common.protocol.Message.Call;
-import consul.launcher.common.protocol.Message.FaultReport;
+import consul.launcher.common.protocol.Message.FaultFound;
+import consul.launcher.common.protocol.Message.FaultGone;
 import consul.launcher.common.protocol.Message.Heartbeat;
 import consul.launcher.common.protocol.Message.Observed;
 import consul.launcher.common.protocol.Message.Receipt;
@@ -54,10 +55,15 @@ public final class MessageCodec {
                 json.put("next", writeNext(reply.next()));
                 json.set("notes", reply.notes());
             }
-            case FaultReport report -> {
-                json.put("topic", report.topic());
-                json.put("fault", report.fault());
-                json.put("line", report.line());
+            case FaultFound found -> {
+                json.put("topic", found.topic());
+                json.put("fault", found.fault());
+                json.put("line", found.line());
+                json.put("isTimeout", found.isTimeout());
+            }
+            case FaultGone gone -> {
+                json.put("topic", gone.topic());
+                json.put("line", gone.line());
             }
             case Observed(Observation observation) -> {
                 json.put("prerequisite", observation.prerequisite().name());
@@ -85,8 +91,13 @@ public final class MessageCodec {
             case "Assignment" -> readAssignment(json);
             case "Call" -> readCall(json);
             case "Reply" -> new Reply(readDuty(json), readNext(Json.text(json, "next")), readNotes(json));
-            case "FaultReport" ->
-                new FaultReport(Json.text(json, "topic"), Json.text(json, "fault"), Json.text(json, "line"));
+            case "FaultFound" ->
+                new FaultFound(
+                        Json.text(json, "topic"),
+                        Json.text(json, "fault"),
+                        Json.text(json, "line"),
+                        Json.flag(json, "isTimeout"));
+            case "FaultGone" -> new FaultGone(Json.text(json, "topic"), Json.text(json, "line"));
             case "Observed" -> new Observed(readObservation(json));
             case "StopConsul" -> new StopConsul();
             case "StartConsul" -> new StartConsul(Json.text(json, "plan"));

@@ -2,7 +2,6 @@ package consul.launcher.operator.aws;
 
 import consul.launcher.common.log.ScreenText;
 import consul.launcher.common.log.ShellWords;
-import consul.launcher.common.protocol.Message.FaultReport;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
 import consul.launcher.operator.aws.AwsFailure.Kind;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpResponse;
@@ -61,19 +61,21 @@ record AwsErrors(AwsService service, String route, String trustRemedy) {
                 new AwsFailure(
                         Kind.INCOMPLETE, code, api() + " refuses the request with " + status + " (" + said + ")");
         };
-        return new AwsException(failure, code);
+        return new AwsException(failure, Optional.of(answer));
     }
 
     /// There was no connection, or no complete response in time.
     AwsException unanswered(Exception exception, int attempts) {
         String cause = reason(exception);
-        if (isCausedBy(exception, InterruptedIOException.class)) {
-            cause = FaultReport.TIMED_OUT;
+        boolean isTimeout = isCausedBy(exception, InterruptedIOException.class);
+        if (isTimeout) {
+            cause = "no answer in time";
         } else if (isCausedBy(exception, UnknownHostException.class)) {
             cause = "unknown host " + cause;
         }
         String remedy = isCausedBy(exception, CertificateException.class) ? trustRemedy : service.networkRemedy();
-        return new AwsException(unreachable(cause + route, attempts, remedy));
+        AwsFailure failure = unreachable(cause + route, attempts, remedy);
+        return new AwsException(new AwsFailure(failure.kind(), failure.detail(), failure.message(), isTimeout));
     }
 
     /// The API has answered page after page, until the time was over.

@@ -1,11 +1,19 @@
 package consul.launcher.operator.aws;
 
+import java.util.Optional;
+
 /// Why an AWS API did not do what it was asked for. A failure never proves that an instance is dead.
 ///
 /// @param detail distinguishes two failures of one kind: the denied action, the endpoint, AWS's error code. It is the
 ///     same when another request fails in the same way, so that the log can leave out repetitions
 /// @param message one line for the user: what was asked, what came back, what to do
-public record AwsFailure(Kind kind, String detail, String message) implements DescribeInstancesResult {
+/// @param isTimeout whether the request got no answer in time
+public record AwsFailure(Kind kind, String detail, String message, boolean isTimeout)
+        implements DescribeInstancesResult {
+
+    public AwsFailure(Kind kind, String detail, String message) {
+        this(kind, detail, message, /* isTimeout= */ false);
+    }
 
     /// Each kind needs a different fix.
     public enum Kind {
@@ -40,21 +48,30 @@ public record AwsFailure(Kind kind, String detail, String message) implements De
 
         public final transient AwsFailure failure;
 
-        /// AWS's error code, `NoSuchKey` for example; empty if AWS sent none.
-        public final String code;
+        /// Empty unless AWS itself has answered with an error.
+        final transient Optional<ErrorAnswer> answer;
 
         public AwsException(Kind kind, String detail, String message) {
             this(new AwsFailure(kind, detail, message));
         }
 
         AwsException(AwsFailure failure) {
-            this(failure, "");
+            this(failure, Optional.empty());
         }
 
-        AwsException(AwsFailure failure, String code) {
+        AwsException(AwsFailure failure, Optional<ErrorAnswer> answer) {
             super(failure.message);
             this.failure = failure;
-            this.code = code;
+            this.answer = answer;
+        }
+
+        /// AWS's own message, if its error has this code, such as `NoSuchKey`.
+        public Optional<String> messageOf(String code) {
+            return answer.filter(error -> error.code().equals(code)).map(ErrorAnswer::message);
+        }
+
+        public boolean hasCode(String code) {
+            return messageOf(code).isPresent();
         }
 
         static AwsException incomplete(String what) {

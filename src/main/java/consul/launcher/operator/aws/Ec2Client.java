@@ -103,8 +103,9 @@ public final class Ec2Client implements Ec2InstanceLookup {
             try {
                 return allPages(parameters, budget);
             } catch (AwsException e) {
-                List<String> words = List.of(e.failure.detail().split("[^a-z0-9-]+"));
-                if (!e.code.equals("InvalidInstanceID.NotFound") || Collections.disjoint(left, words)) {
+                String message = e.messageOf("InvalidInstanceID.NotFound").orElseThrow(() -> e);
+                List<String> words = List.of(message.split("[^a-z0-9-]+"));
+                if (Collections.disjoint(left, words)) {
                     throw e;
                 }
                 left.removeAll(words);

@@ -64,7 +64,8 @@ public final class LifecycleActions {
             return true;
         } catch (AwsException e) {
             // An unknown group has the same code; only AWS's message tells the two apart.
-            if (e.code.equals("ValidationError") && e.failure.detail().startsWith("No active Lifecycle Action found")) {
+            String message = e.messageOf("ValidationError").orElseThrow(() -> e);
+            if (message.startsWith("No active Lifecycle Action found")) {
                 return false;
             }
             throw e;
@@ -77,10 +78,18 @@ public final class LifecycleActions {
                 operation, new Action(group(), hook, null, UUID.randomUUID().toString()));
     }
 
-    /// The transitions of the group's hooks by their names, `autoscaling:EC2_INSTANCE_LAUNCHING` for example.
-    public Map<String, String> hooks() throws AwsException {
+    /// The transitions of the group's hooks by their names, `autoscaling:EC2_INSTANCE_LAUNCHING` for example. Empty if
+    /// the role may not list them. That permission is optional, since only a check needs it.
+    public Optional<Map<String, String>> hooks() throws AwsException {
         String name = group();
-        return api.get().hooks(name);
+        try {
+            return Optional.of(api.get().hooks(name));
+        } catch (AwsException e) {
+            if (e.answer.isPresent() && e.failure.kind() == AwsFailure.Kind.DENIED) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     private String instanceId() throws AwsException {

@@ -141,7 +141,7 @@ public final class S3Bucket {
             var object = api.get().call("GetObject", Content.DOCUMENT, s3 -> s3.getObjectAsBytes(getRequest(name)));
             return Optional.of(new String(object.asByteArray(), StandardCharsets.UTF_8));
         } catch (AwsException e) {
-            if (e.code.equals("NoSuchKey")) {
+            if (e.hasCode("NoSuchKey")) {
                 return Optional.empty();
             }
             throw e;

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -77,7 +78,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
     public record Permit(Set<String> unknown) {}
 
     /// Why the bootstrap is blocked.
-    record Reason(String what, String nextStep) implements Obstacle {
+    record Reason(String what, String step) implements Obstacle {
         static final Reason EC2 = new Reason(
                 "EC2 can't be asked which instances may hold the data of an earlier cluster",
                 "once it answers, this goes on by itself");
@@ -94,6 +95,11 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
                 "if it ran a server, start that server, or let it be reached from here; if it has no data, take the"
                         + " tag off it. A client there ends the wait only without TLS. See \"The first bootstrap\" in "
                         + Docs.page("recovery.md"));
+
+        @Override
+        public Optional<String> nextStep() {
+            return Optional.of(step);
+        }
     }
 
     BootstrapFindings find() {

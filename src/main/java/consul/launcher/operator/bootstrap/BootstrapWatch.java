@@ -7,6 +7,7 @@ import consul.launcher.agent.api.PeerList;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.BootstrapReport.Cause;
 import consul.launcher.agent.data.BootstrapReport.Wait;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.agent.servers.PeerProbe;
 import consul.launcher.common.protocol.ConsulControl;
 import consul.launcher.common.time.Durations;
@@ -116,7 +117,7 @@ public final class BootstrapWatch {
                 bootstrap(permit, step);
             }
             case Decision.Blocked<Permit> blocked -> {
-                report.write(new Wait(Cause.EARLIER_CLUSTER, blocked.line("bootstrap")));
+                report.write(new Wait(Cause.EARLIER_CLUSTER, blocked.report("bootstrap")));
                 warnIfItLasts(blocked, step);
                 watchClosely(step);
             }
@@ -126,7 +127,7 @@ public final class BootstrapWatch {
             }
             case Decision.Wait(Instant until, String why, String detail) -> {
                 String line = "no bootstrap yet: " + why + ": " + detail;
-                report.write(new Wait(Cause.EARLIER_CLUSTER, line));
+                report.write(new Wait(Cause.EARLIER_CLUSTER, new ReportLine(line)));
                 step.info(line);
                 nextPoll = Collections.min(List.of(nextPoll, until));
                 watchClosely(step);

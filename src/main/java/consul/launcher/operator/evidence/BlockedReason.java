@@ -2,6 +2,8 @@ package consul.launcher.operator.evidence;
 
 import consul.launcher.common.log.Docs;
 import consul.launcher.operator.task.Obstacle;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Why a recovery is blocked, and what the user can do next. `{}` stands for the instances, servers or rules in
 /// question. If several servers block the recovery for different reasons, the first reason in this order is reported.
@@ -65,7 +67,7 @@ public enum BlockedReason implements Obstacle {
             "EC2 does not know a voter's instance, which alone proves nothing",
             "find out what became of {}; if they were terminated over an hour ago, write raft/peers.json by hand" + " ("
                     + Docs.page("recovery.md") + ")"),
-    PROOF_INCOMPLETE("EC2 says that these instances are terminated, and must say so again after 30 s: {}", ""),
+    PROOF_INCOMPLETE("EC2 says that these instances are terminated, and must say so again after 30 s: {}"),
     CONTRADICTION(
             "an instance that was proven dead has answered",
             "find out which agent claims to run on {}, by its node metadata instance-id or else by its node name"),
@@ -117,9 +119,13 @@ public enum BlockedReason implements Obstacle {
 
     private final String what;
 
-    private final String next;
+    private final @Nullable String next;
 
-    BlockedReason(String what, String next) {
+    BlockedReason(String what) {
+        this(what, null);
+    }
+
+    BlockedReason(String what, @Nullable String next) {
         this.what = what;
         this.next = next;
     }
@@ -130,7 +136,7 @@ public enum BlockedReason implements Obstacle {
     }
 
     @Override
-    public String nextStep() {
-        return next;
+    public Optional<String> nextStep() {
+        return Optional.ofNullable(next);
     }
 }

@@ -40,14 +40,17 @@ public record LifecycleHookExam(HookSettings hooks, LifecycleActions group) {
     public List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         try {
-            Map<String, String> transitions = group.hooks();
-            check(hooks.launch(), "CONSUL_LAUNCH_HOOK", TRANSITION + "LAUNCHING", transitions, problems);
-            check(hooks.termination(), "CONSUL_TERMINATION_HOOK", TRANSITION + "TERMINATING", transitions, problems);
+            group.hooks().ifPresent(transitions -> {
+                check(hooks.launch(), "CONSUL_LAUNCH_HOOK", TRANSITION + "LAUNCHING", transitions, problems);
+                check(
+                        hooks.termination(),
+                        "CONSUL_TERMINATION_HOOK",
+                        TRANSITION + "TERMINATING",
+                        transitions,
+                        problems);
+            });
         } catch (AwsException e) {
-            // Only this check lists the hooks, so the permission to list them is optional.
-            if (!e.failure.detail().equals("autoscaling:DescribeLifecycleHooks")) {
-                return List.of(new Problem(e.failure.message(), ""));
-            }
+            return List.of(new Problem(e.failure.message(), ""));
         }
         String hook = hooks.launch().or(hooks::termination).orElseThrow();
         for (Operation operation : Operation.values()) {

@@ -3,6 +3,8 @@ package consul.launcher.operator.join;
 import static consul.launcher.common.protocol.Prerequisite.SEARCH_BY_TAG;
 
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.protocol.Message.FaultFound;
+import consul.launcher.common.protocol.Message.FaultGone;
 import consul.launcher.common.protocol.Message.FaultReport;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import consul.launcher.common.settings.AgentSettings.Tag;
@@ -92,14 +94,14 @@ public record TagSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<FaultReport> la
 
     private static FaultReport ofFailure(AwsFailure failure) {
         String fault = failure.kind() + " " + failure.detail();
-        return new FaultReport(TOPIC, fault, cannotFind(failure));
+        return new FaultFound(TOPIC, fault, cannotFind(failure), failure.isTimeout());
     }
 
     private FaultReport ofAnswer(Instances found) {
         Observation seen = observe(tag, found);
         return seen.holds()
-                ? new FaultReport(TOPIC, "", "the search by tag works now: " + seen.text())
-                : new FaultReport(TOPIC, "no instance", seen.text());
+                ? new FaultGone(TOPIC, "the search by tag works now: " + seen.text())
+                : new FaultFound(TOPIC, "no instance", seen.text(), /* isTimeout= */ false);
     }
 
     static boolean isUp(Ec2Instance instance) {

@@ -69,7 +69,7 @@ public record OutageReport(
 
     /// Whether the text ends with a step for the user.
     public boolean hasStep() {
-        return obstacle.filter(reason -> !reason.nextStep().isEmpty()).isPresent();
+        return obstacle.flatMap(BlockedReason::nextStep).isPresent();
     }
 
     void write(LauncherFiles files) throws IOException {

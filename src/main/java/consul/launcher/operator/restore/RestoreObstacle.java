@@ -5,11 +5,12 @@ import consul.launcher.operator.task.Decision;
 import consul.launcher.operator.task.Obstacle;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /// Why a new cluster has no leader although a bootstrap would be allowed, and what the user can do next.
 ///
 /// @param isOtherServersTurn whether it usually passes within seconds, when the other new servers have done their part
-public record RestoreObstacle(String what, String nextStep, boolean isOtherServersTurn) implements Obstacle {
+public record RestoreObstacle(String what, String step, boolean isOtherServersTurn) implements Obstacle {
 
     public static final String RESTORE_LATEST =
             "run 'consul-launcher snapshot restore latest', which erases all that this"
@@ -104,8 +105,8 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
             "{} has made another state of the same snapshot",
             "start all servers with one image, and with empty data directories");
 
-    private RestoreObstacle(String what, String nextStep) {
-        this(what, nextStep, false);
+    private RestoreObstacle(String what, String step) {
+        this(what, step, false);
     }
 
     /// This obstacle, with the error's kind as its subject, and the error's message as its detail.
@@ -113,5 +114,10 @@ public record RestoreObstacle(String what, String nextStep, boolean isOtherServe
         String message = String.valueOf(error.getMessage());
         String kind = error instanceof SnapshotException failure ? failure.kind() : message;
         return new Decision.Blocked<>(this, List.of(kind), message);
+    }
+
+    @Override
+    public Optional<String> nextStep() {
+        return Optional.of(step);
     }
 }

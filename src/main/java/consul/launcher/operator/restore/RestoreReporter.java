@@ -3,6 +3,7 @@ package consul.launcher.operator.restore;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.BootstrapReport.Cause;
 import consul.launcher.agent.data.BootstrapReport.Wait;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.operator.restore.RaftSeed.Inspection;
 import consul.launcher.operator.store.SnapshotName;
 import consul.launcher.operator.store.StoreOwner.Server;
@@ -55,7 +56,7 @@ final class RestoreReporter {
     }
 
     void progress(String line) {
-        report.write(new Wait(Cause.RESTORE, line));
+        report.write(new Wait(Cause.RESTORE, new ReportLine(line)));
     }
 
     /// Returns whether a person is needed.
@@ -67,7 +68,7 @@ final class RestoreReporter {
         boolean passesByItself = blocked.reason() instanceof RestoreObstacle obstacle && obstacle.isOtherServersTurn();
         if (passesByItself && unchanged.compareTo(PATIENCE) < 0) {
             String line = "no restore yet: " + blocked.what();
-            report.write(new Wait(isNewCluster ? Cause.RESTORE : Cause.EARLIER_CLUSTER, line));
+            report.write(new Wait(isNewCluster ? Cause.RESTORE : Cause.EARLIER_CLUSTER, new ReportLine(line)));
             if (!context.clock().instant().isBefore(quietUntil)) {
                 step.info(line);
             }
@@ -77,7 +78,7 @@ final class RestoreReporter {
             // With a store that fails now and then, the two lines would otherwise alternate at each poll.
             quietUntil = context.clock().instant().plus(PATIENCE);
         }
-        report.write(new Wait(isNewCluster ? Cause.BLOCKED_RESTORE : Cause.EARLIER_CLUSTER, blocked.line("restore")));
+        report.write(new Wait(isNewCluster ? Cause.BLOCKED_RESTORE : Cause.EARLIER_CLUSTER, blocked.report("restore")));
         warn(blocked, step);
         return true;
     }

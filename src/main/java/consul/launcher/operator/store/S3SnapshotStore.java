@@ -101,7 +101,7 @@ final class S3SnapshotStore implements SnapshotStore {
 
     private static SnapshotException failure(String what, AwsException cause) {
         String message = "can't " + what + ": " + cause.getMessage();
-        if (cause.code.equals("NoSuchBucket")) {
+        if (cause.hasCode("NoSuchBucket")) {
             message += ": create the bucket, or correct CONSUL_SNAPSHOT_URL";
         }
         return new SnapshotException(message, cause.failure.detail());

@@ -1,7 +1,9 @@
 package consul.launcher.operator.task;
 
+import consul.launcher.agent.data.ReportLine;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// What a policy concludes from the facts.
 ///
@@ -23,9 +25,6 @@ public sealed interface Decision<A> {
     /// @param subjects the instances, servers or rules in question
     record Blocked<A>(Obstacle reason, List<String> subjects, String detail) implements Decision<A> {
 
-        /// Separates the reason from the next step in a [#line].
-        public static final String NEXT = ". Next: ";
-
         public Blocked {
             subjects = subjects.stream().distinct().sorted().toList();
         }
@@ -35,8 +34,8 @@ public sealed interface Decision<A> {
             return withDetail(withSubjects(reason.what()), detail);
         }
 
-        public String nextStep() {
-            return withSubjects(reason.nextStep());
+        public Optional<String> nextStep() {
+            return reason.nextStep().map(this::withSubjects);
         }
 
         /// Whether the obstacle passes by itself, so that the user has nothing to do.
@@ -45,11 +44,16 @@ public sealed interface Decision<A> {
         }
 
         /// @param topic such as `recovery`
-        public String line(String topic) {
+        public ReportLine report(String topic) {
             if (onlyWaits()) {
-                return "no " + topic + " yet: " + withSubjects(reason.what());
+                return new ReportLine("no " + topic + " yet: " + withSubjects(reason.what()));
             }
-            return topic + " blocked: " + what() + NEXT + nextStep();
+            return new ReportLine(topic + " blocked: " + what(), nextStep());
+        }
+
+        /// The [#report] for the log.
+        public String line(String topic) {
+            return report(topic).text();
         }
 
         private String withSubjects(String text) {

@@ -30,9 +30,6 @@ import java.util.Optional;
 /// @param user the user that Consul runs as
 public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics diagnostics) {
 
-    /// The effect of a file that Consul's user can't read.
-    public static final String WONT_START = ", so Consul won't start";
-
     /// What Consul opens in its data directory at the start.
     private static final List<String> DATA =
             List.of("node-id", "serf", "serf/local.snapshot", "serf/local.keyring", "services", "checks");
@@ -53,7 +50,7 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
                 .overdue(now)
                 .flatMap(end -> end.problem(now))
                 .map(Problem::line)
-                .filter(line -> !diagnostics.warnings().contains(line))
+                .filter(line -> !diagnostics.warningLines().contains(line))
                 .ifPresent(diagnostics::warn);
         noteFiles();
         settings.agent()
@@ -107,7 +104,7 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
     private void warnOfUnreadableFiles(UserIds consul) {
         for (Path file : agent.explicit().files()) {
             Optional<String> refusal = consul.refusalToRead(file);
-            refusal.ifPresent(why -> diagnostics.warn(why + WONT_START + ": give it mode 0644"));
+            refusal.ifPresent(why -> diagnostics.warnOfUnreadableFile(why, "give it mode 0644"));
         }
     }
 
@@ -116,7 +113,7 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
             // Unlike Path.of, File takes any text.
             if (new File(file).isFile()) {
                 Optional<String> refusal = refusalToRead(Path.of(file));
-                refusal.ifPresent(why -> diagnostics.warn(why + WONT_START + ": give it to Consul's user (chown)"));
+                refusal.ifPresent(why -> diagnostics.warnOfUnreadableFile(why, "give it to Consul's user (chown)"));
             }
         }
     }
@@ -166,9 +163,10 @@ public record AgentAdvice(ConfiguredAgent agent, Privileges user, Diagnostics di
         for (String name : names) {
             Optional<String> refusal = refusalToRead(data.resolve(name));
             if (refusal.isPresent()) {
-                diagnostics.warn(
-                        refusal.get() + WONT_START + ": start the container as that file's owner, or give all of "
-                                + data + " to the user that Consul runs as ('chown -R')");
+                diagnostics.warnOfUnreadableFile(
+                        refusal.get(),
+                        "start the container as that file's owner, or give all of " + data
+                                + " to the user that Consul runs as ('chown -R')");
                 return;
             }
         }

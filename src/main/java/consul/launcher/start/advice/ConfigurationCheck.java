@@ -13,7 +13,7 @@ record ConfigurationCheck(ExplicitSettings explicit, Diagnostics diagnostics) {
 
     /// Warns of files that Consul ignores, and of files and addresses that it refuses.
     void run() {
-        explicit.ofFiles().invalidJson().forEach(diagnostics::warnOfRefusal);
+        explicit.ofFiles().invalidJson().values().forEach(diagnostics::warnOfRefusal);
         checkBindAddress();
         for (String file : explicit.ofFiles().misnamed()) {
             diagnostics.warn(

@@ -101,7 +101,7 @@ public final class DefinitionCheck {
 
     private void checkVariables() {
         agent.variables().problems().forEach(this::report);
-        diagnostics.warnings().addAll(agent.variables().warnings());
+        agent.variables().warnings().forEach(diagnostics::warn);
     }
 
     /// A wrong value does what its variable declares, unless this agent has no use for the variable.

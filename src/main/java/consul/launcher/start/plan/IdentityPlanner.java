@@ -38,7 +38,7 @@ record IdentityPlanner(Settings settings, ConfiguredAgent agent, IdentityRule ru
             case IdentityRule.Unanswered(IdentityLookup.NotFound failure) -> {
                 var problem = new Problem("can't find out who this instance is", String.join("; ", failure.remedies()));
                 problems.add(LaunchProblem.Kind.METADATA, List.of(problem));
-                problems.diagnostics().warnings().addAll(failure.attempts());
+                failure.attempts().forEach(problems.diagnostics()::warn);
                 yield Identity.unknown();
             }
         };

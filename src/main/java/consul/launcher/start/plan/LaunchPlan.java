@@ -102,7 +102,7 @@ public record LaunchPlan(
     /// All warnings, for the log and for `plan`.
     public List<String> warnings() {
         List<String> ofProtections = protections().map(Protections::warnings).orElse(List.of());
-        List<String> warnings = new ArrayList<>(diagnostics.warnings());
+        List<String> warnings = new ArrayList<>(diagnostics.warningLines());
         for (Problem fault : faults()) {
             if (ofProtections.stream().noneMatch(warning -> warning.endsWith(fault.line()))) {
                 warnings.add(fault.line());

@@ -2,11 +2,13 @@ package consul.launcher.start.plan;
 
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Discovery;
+import consul.launcher.agent.command.Warning;
 import consul.launcher.common.variable.Problem;
 import consul.launcher.start.context.LaunchException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The result of planning: a [LaunchPlan], or the problems that stop the launch. Both describe the agent.
 public sealed interface LaunchPlanResult permits LaunchPlan, LaunchPlanResult.Refused {
@@ -34,21 +36,29 @@ public sealed interface LaunchPlanResult permits LaunchPlan, LaunchPlanResult.Re
 
     /// A launch with at least one problem.
     ///
-    /// @param details what may explain the problems: warnings, and the failed requests for metadata
+    /// @param warnings with the failed requests for metadata
     record Refused(
             Optional<AgentRole> role,
             Path dataDirectory,
             Discovery discovery,
             List<LaunchProblem> problems,
             List<Problem> faults,
-            List<String> details)
+            List<Warning> warnings)
             implements LaunchPlanResult {
+
+        /// What may explain the problems.
+        public List<String> details() {
+            return Stream.concat(
+                            warnings.stream().map(Warning::line),
+                            faults.stream().map(Problem::line))
+                    .toList();
+        }
 
         @Override
         public LaunchPlan orThrow() {
             List<String> lines =
                     problems.stream().map(each -> each.problem().line()).toList();
-            throw new LaunchException(problems.getFirst().kind().exitCode(), lines, details);
+            throw new LaunchException(problems.getFirst().kind().exitCode(), lines, details());
         }
     }
 }

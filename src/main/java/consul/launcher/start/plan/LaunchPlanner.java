@@ -41,7 +41,7 @@ public record LaunchPlanner(
         if (command.startsAgent()) {
             Settings settings = context.settings();
             checkContainer(settings, problems.diagnostics());
-            problems.diagnostics().warnings().addAll(VariableNames.warnings(settings.environment()));
+            VariableNames.warnings(settings.environment()).forEach(problems.diagnostics()::warn);
         }
         var container = new ContainerPlanner(context, command, runningUser, problems);
         LaunchPlanResult result = switch (command.kind()) {

@@ -37,8 +37,8 @@ final class LaunchProblems {
             all.add(new LaunchProblem(LaunchProblem.Kind.SETTINGS, problem));
         }
         all.sort(Comparator.comparing(LaunchProblem::kind));
-        List<String> details = new ArrayList<>(diagnostics.warnings());
-        diagnostics.faults().forEach(fault -> details.add(fault.line()));
-        return new LaunchPlanResult.Refused(role, dataDirectory, discovery, all, diagnostics.faults(), details);
+
+        return new LaunchPlanResult.Refused(
+                role, dataDirectory, discovery, all, diagnostics.faults(), diagnostics.warnings());
     }
 }

@@ -5,6 +5,7 @@ import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.NewServerMark;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.agent.data.RestoreJournal;
 import consul.launcher.agent.data.StoredNode;
 import consul.launcher.agent.servers.Agents;
@@ -102,9 +103,10 @@ public final class DeferredBootstrap {
     /// that would hide a lost cluster's data.
     private void leaveItToConsul(String why) throws IOException {
         if (mayRestore) {
-            String line = "bootstrap blocked: the launcher " + why + ", and so can't look for a lost cluster's data."
-                    + " Next: see 'consul-launcher doctor'; for an empty cluster, set CONSUL_SNAPSHOT_RESTORE=off";
-            log.warn(line);
+            var line = new ReportLine(
+                    "bootstrap blocked: the launcher " + why + ", and so can't look for a lost cluster's data",
+                    Optional.of("see 'consul-launcher doctor'; for an empty cluster, set CONSUL_SNAPSHOT_RESTORE=off"));
+            log.warn(line.text());
             new BootstrapReport(files).write(new BootstrapReport.Wait(BootstrapReport.Cause.EARLIER_CLUSTER, line));
             return;
         }

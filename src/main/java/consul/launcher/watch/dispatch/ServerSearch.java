@@ -50,8 +50,7 @@ public sealed interface ServerSearch {
         operator.send(new Call(Duty.FIND_SERVERS, need, 0, Optional.empty(), Json.newObject()));
         List<String> problems = new ArrayList<>();
         for (Optional<Message> next = operator.receive(); next.isPresent(); next = operator.receive()) {
-            if (next.get() instanceof Message.FaultReport found
-                    && !found.fault().isEmpty()) {
+            if (next.get() instanceof Message.FaultFound found) {
                 faults.add(found.topic(), found.fault());
                 problems.add(found.line());
             }

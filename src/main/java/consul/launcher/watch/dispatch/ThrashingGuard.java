@@ -4,6 +4,7 @@ import consul.launcher.agent.api.ApiLiveness;
 import consul.launcher.agent.api.ConsulClient;
 import consul.launcher.common.files.KernelFile;
 import consul.launcher.common.log.Docs;
+import consul.launcher.common.protocol.Message.FaultFound;
 import consul.launcher.common.protocol.Message.FaultReport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,11 +50,11 @@ public record ThrashingGuard(Path proc, BooleanSupplier isConsulSlow) {
 
     /// Names the memory instead of EC2 if a request has timed out in an operator that kept rereading its code.
     FaultReport explain(FaultReport report, long pid) {
-        if (!report.line().contains(FaultReport.TIMED_OUT) || mebibytesReadBy(pid) < TIMEOUT_MIB) {
+        if (!(report instanceof FaultFound found) || !found.isTimeout() || mebibytesReadBy(pid) < TIMEOUT_MIB) {
             return report;
         }
         String line = "the search for lost servers timed out while it had too little memory: " + remedy();
-        return new FaultReport(report.topic(), "memory", line);
+        return new FaultFound(found.topic(), "memory", line, /* isTimeout= */ true);
     }
 
     static String warningAfterKill(Duration pause) {

@@ -2,6 +2,7 @@ package consul.launcher.watch.health;
 
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.ReportLine;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ import java.util.Optional;
 ///
 /// @param isBlocked whether the restore needs a person, or something that this server can't provide
 /// @param line the cause, and for a blocked restore the next step
-public record PendingRestore(boolean isBlocked, String line) {
+public record PendingRestore(boolean isBlocked, ReportLine line) {
 
     /// The step for a restore that is under way.
     public static final String WAIT = "keep the servers running, and ask again in a minute";

@@ -10,6 +10,7 @@ import static consul.launcher.common.protocol.Prerequisite.RULES_TO_REJOIN;
 import static consul.launcher.common.protocol.Prerequisite.SEARCH_BY_TAG;
 import static consul.launcher.common.protocol.Prerequisite.SERVERS_ANSWER;
 import static consul.launcher.common.protocol.Prerequisite.SNAPSHOT_ROUND;
+import static consul.launcher.watch.protection.ProtectionState.notSet;
 import static consul.launcher.watch.protection.ProtectionState.notWorking;
 import static consul.launcher.watch.protection.ProtectionState.off;
 import static consul.launcher.watch.protection.ProtectionState.on;
@@ -91,12 +92,18 @@ public final class ProtectionRules {
             return unavailable(Protection.REJOIN, obstacle.get());
         }
         if (!hasTag()) {
-            boolean joinsNames = !agent.isServer() && !agent.discovery().names().isEmpty();
-            String why = agent.isServer() ? ", and a server rejoins only by a tag" : "";
-            return joinsNames ? on("by the addresses of -retry-join") : off("TAG_KEY and TAG_VALUE are not set" + why);
+            return rejoinWithoutTag();
         }
         Optional<String> fault = wrongValueIn(Part.EC2_API).or(() -> observed.faultOf(SEARCH_BY_TAG, RULES_TO_REJOIN));
         return onUnless(fault, "by the tag " + settings.recovery().tag().orElseThrow());
+    }
+
+    private ProtectionState rejoinWithoutTag() {
+        String noTag = "TAG_KEY and TAG_VALUE are not set";
+        if (agent.isServer()) {
+            return off(noTag + ", and a server rejoins only by a tag");
+        }
+        return agent.discovery().names().isEmpty() ? notSet(noTag) : on("by the addresses of -retry-join");
     }
 
     private ProtectionState recovery() {
@@ -115,7 +122,7 @@ public final class ProtectionRules {
                 .or(() -> observed.faultOf(SEARCH_BY_TAG, RULES_TO_RECOVER, SERVERS_ANSWER));
         String seen =
                 observed.confirmationOf(SERVERS_ANSWER).map(text -> "; " + text).orElse("");
-        return onUnless(fault, (mode == RecoveryMode.AUTO ? "auto" : "advise") + seen);
+        return fault.map(ProtectionState::notWorking).orElse(ProtectionState.onInMode(mode, seen));
     }
 
     private ProtectionState snapshots() {
@@ -129,7 +136,10 @@ public final class ProtectionRules {
         if (agent.start() != Start.SUPERVISED && confirmation.isPresent()) {
             return on("not by this server; " + confirmation.get());
         }
-        Optional<String> obstacle = withoutStore().or(() -> unsupervised(Protection.SNAPSHOTS));
+        if (!agent.asksForSnapshots()) {
+            return withoutStore(Protection.SNAPSHOTS);
+        }
+        Optional<String> obstacle = wrongStore().or(() -> unsupervised(Protection.SNAPSHOTS));
         if (obstacle.isPresent()) {
             return unavailable(Protection.SNAPSHOTS, obstacle.get());
         }
@@ -143,8 +153,11 @@ public final class ProtectionRules {
         if (mode == RecoveryMode.OFF) {
             return off("CONSUL_SNAPSHOT_RESTORE=off");
         }
+        if (!agent.asksForSnapshots()) {
+            return withoutStore(Protection.RESTORE);
+        }
         // Only EC2 can prove that the cluster from which the snapshots were taken is lost.
-        Optional<String> obstacle = withoutStore()
+        Optional<String> obstacle = wrongStore()
                 .or(() -> unsupervised(Protection.RESTORE))
                 .or(agent::operatorObstacle)
                 .or(this::withoutInstances)
@@ -156,7 +169,7 @@ public final class ProtectionRules {
                 .or(() -> wrongValueIn(Part.EC2_API))
                 .or(this::closedApi)
                 .or(() -> observed.faultOf(SEARCH_BY_TAG));
-        return onUnless(fault, mode == RecoveryMode.AUTO ? "auto" : "advise");
+        return fault.map(ProtectionState::notWorking).orElse(ProtectionState.onInMode(mode, ""));
     }
 
     /// A restore is a bootstrap with a snapshot, so a server that can only join begins none.
@@ -172,7 +185,7 @@ public final class ProtectionRules {
 
     private ProtectionState hooks() {
         if (variablesOf(Protection.HOOKS).isEmpty()) {
-            return off("CONSUL_LAUNCH_HOOK and CONSUL_TERMINATION_HOOK are not set");
+            return notSet("CONSUL_LAUNCH_HOOK and CONSUL_TERMINATION_HOOK are not set");
         }
         HookSettings hooks = settings.hooks();
         Optional<String> fault = unsupervised(Protection.HOOKS)
@@ -197,7 +210,7 @@ public final class ProtectionRules {
 
     private ProtectionState alarms() {
         if (variablesOf(Protection.ALARMS).isEmpty()) {
-            return off("CONSUL_STATUS_LOG is not set");
+            return notSet("CONSUL_STATUS_LOG is not set");
         }
         Optional<String> fault = unsupervised(Protection.ALARMS).or(() -> wrongValueOf(Variables.CONSUL_STATUS_LOG));
         return onUnless(fault, "the status line is logged each minute");
@@ -252,10 +265,12 @@ public final class ProtectionRules {
                 .map(reason -> "other servers can't ask this one, whose API stays on 127.0.0.1: " + reason.line());
     }
 
-    private Optional<String> withoutStore() {
-        if (!agent.asksForSnapshots()) {
-            return Optional.of("CONSUL_SNAPSHOT_URL is not set");
-        }
+    private ProtectionState withoutStore(Protection protection) {
+        String why = "CONSUL_SNAPSHOT_URL is not set";
+        return variablesOf(protection).isEmpty() ? notSet(why) : notWorking(why);
+    }
+
+    private Optional<String> wrongStore() {
         if (new FailSafe(settings).takesSnapshots()) {
             return Optional.empty();
         }

@@ -1,19 +1,34 @@
 package consul.launcher.watch.protection;
 
+import consul.launcher.common.settings.RecoveryMode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Whether a protection works on one agent.
 ///
 /// @param text how it works, why it is off, or the cause and the remedy
-/// @param gap what a protection that is on still lets through, in a few words; an empty string if nothing
-/// @param isLate whether it is unknown only because a request timed out
-public record ProtectionState(Kind kind, String text, String gap, boolean isLate) {
+/// @param explainedText the same for people. Scripts get the `text`
+/// @param gap what a protection that is on still lets through, in a few words
+public record ProtectionState(Kind kind, Reason reason, String text, String explainedText, Optional<String> gap) {
 
-    public static final ProtectionState LATE = new ProtectionState(Kind.UNKNOWN, "no answer in time", "", true);
+    public static final ProtectionState LATE = new ProtectionState(Kind.UNKNOWN, Reason.LATE, "no answer in time");
 
     public ProtectionState(Kind kind, String text) {
-        this(kind, text, "", false);
+        this(kind, Reason.OTHER, text);
+    }
+
+    private ProtectionState(Kind kind, Reason reason, String text) {
+        this(kind, reason, text, text, Optional.empty());
+    }
+
+    /// The reasons for a state that screens show differently.
+    public enum Reason {
+        /// It is off only because its variables aren't set.
+        NOT_SET,
+        /// It is unknown only because a request timed out.
+        LATE,
+        OTHER
     }
 
     public enum Kind {
@@ -41,7 +56,22 @@ public record ProtectionState(Kind kind, String text, String gap, boolean isLate
     }
 
     static ProtectionState partlyOn(String how, String gap) {
-        return new ProtectionState(Kind.ON, how, gap, false);
+        return new ProtectionState(Kind.ON, Reason.OTHER, how, how, Optional.of(gap));
+    }
+
+    /// For a recovery or a restore that isn't turned off.
+    ///
+    /// @param seen what follows the mode
+    static ProtectionState onInMode(RecoveryMode mode, String seen) {
+        if (mode == RecoveryMode.AUTO) {
+            return on("auto" + seen);
+        }
+        return new ProtectionState(
+                Kind.ON, Reason.OTHER, "advise" + seen, "advise (waits for your command)" + seen, Optional.empty());
+    }
+
+    static ProtectionState notSet(String why) {
+        return new ProtectionState(Kind.OFF, Reason.NOT_SET, why);
     }
 
     static ProtectionState off(String why) {
@@ -62,21 +92,26 @@ public record ProtectionState(Kind kind, String text, String gap, boolean isLate
 
     /// For a list of the protections, which leaves their texts out.
     public String shownGap() {
-        return gap.isEmpty() ? "" : " (" + gap + ")";
+        return gap.map(words -> " (" + words + ")").orElse("");
     }
 
     public boolean isNotWorking() {
         return kind == Kind.NOT_WORKING;
     }
 
-    /// Whether it is off only because its variables aren't set.
+    /// See [Reason#NOT_SET].
     public boolean isNotSet() {
-        return kind == Kind.OFF && text.endsWith(" not set");
+        return reason == Reason.NOT_SET;
     }
 
-    /// With the mode `advise` explained. Scripts get the bare word.
+    /// See [Reason#LATE].
+    public boolean isLate() {
+        return reason == Reason.LATE;
+    }
+
+    /// With the text for people.
     public ProtectionState explained() {
-        return new ProtectionState(kind, text.replaceFirst("^advise", "advise (waits for your command)"), gap, isLate);
+        return new ProtectionState(kind, reason, explainedText, explainedText, gap);
     }
 
     /// One line for each state, with its name.

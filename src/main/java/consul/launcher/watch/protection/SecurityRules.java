@@ -1,5 +1,6 @@
 package consul.launcher.watch.protection;
 
+import static consul.launcher.watch.protection.ProtectionState.notSet;
 import static consul.launcher.watch.protection.ProtectionState.notWorking;
 import static consul.launcher.watch.protection.ProtectionState.off;
 import static consul.launcher.watch.protection.ProtectionState.on;
@@ -107,7 +108,7 @@ record SecurityRules(ProtectionSetup agent, Observations observed) {
         }
         List<String> asked = variablesOf(protection);
         if (asked.isEmpty()) {
-            return off(variable + " is not set");
+            return notSet(variable + " is not set");
         }
         if (agent.role() == AgentRole.DEV) {
             return ProtectionRules.DEV_MODE;

@@ -174,7 +174,7 @@ public record ClusterStatus(
     /// The step of a blocked restore stays in the text, so that the JSON has it too.
     private static Finding ofRestore(PendingRestore restore) {
         Optional<String> step = restore.isBlocked() ? Optional.empty() : Optional.of(PendingRestore.WAIT);
-        return new Finding(Level.CRITICAL, restore.line(), "waiting", step);
+        return new Finding(Level.CRITICAL, restore.line().text(), "waiting", step);
     }
 
     private Optional<Finding> ofLeader() {

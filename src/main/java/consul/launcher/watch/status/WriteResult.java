@@ -10,7 +10,7 @@ public sealed interface WriteResult {
     /// Consul has refused the write for a reason that shows no outage, such as ACLs or a rate limit. The leader answers
     /// reads.
     record NotChecked(String why) implements WriteResult {
-        static final NotChecked DENIED = new NotChecked("the token lacks " + StateClient.KEYS);
+        static final NotChecked DENIED = new NotChecked("the token lacks " + StateClient.KEYS.text());
 
         public String describe() {
             return "not checked: " + why;

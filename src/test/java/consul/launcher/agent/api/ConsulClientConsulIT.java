@@ -341,8 +341,8 @@ final class ConsulClientConsulIT {
                 """, "-dev", "-client=" + SERVER);
         List<String> rules = Stream.of(AclRule.values()).map(AclRule::text).toList();
 
-        for (String rule :
-                Stream.concat(rules.stream(), Stream.of(StateClient.KEYS)).toList()) {
+        for (String rule : Stream.concat(rules.stream(), Stream.of(StateClient.KEYS.text()))
+                .toList()) {
             String name = "-name=p" + Integer.toUnsignedString(rule.hashCode());
             Command create = consul.command(
                     "acl",

@@ -118,7 +118,7 @@ public final class Draft {
 
     public List<String> warnings() {
         flags();
-        return diagnostics.warnings();
+        return diagnostics.warningLines();
     }
 
     List<String> notes() {

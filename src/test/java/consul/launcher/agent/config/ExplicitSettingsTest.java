@@ -162,7 +162,7 @@ class ExplicitSettingsTest {
                 List.of(new Problem(
                         directory.resolve("a.json") + " is not valid JSON, so Consul will refuse it",
                         "correct line 1, column 13: a word without quotes")),
-                settings.ofFiles().invalidJson());
+                List.copyOf(settings.ofFiles().invalidJson().values()));
     }
 
     @Test

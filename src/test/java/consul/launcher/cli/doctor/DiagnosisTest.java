@@ -482,7 +482,7 @@ final class DiagnosisTest {
 
     @Test
     void theTagComesSecondForServersThatAreGoneForGood() {
-        String step = BlockedReason.NO_TAG.nextStep();
+        String step = BlockedReason.NO_TAG.nextStep().orElseThrow();
 
         assertTrue(step.matches("start the missing servers again.*gone for good.*TAG_KEY.*restart.*"), step);
     }
@@ -490,7 +490,7 @@ final class DiagnosisTest {
     @ParameterizedTest
     @EnumSource(names = {"ALIVE", "NO_ANSWER"})
     void aSilentServerIsTerminatedOnlyIfItIsGoneForGood(BlockedReason reason) {
-        String step = reason.nextStep();
+        String step = reason.nextStep().orElse("");
 
         assertTrue(step.matches("don't terminate.*gone for good.*EBS snapshot.*terminate.*"), step);
     }

@@ -7,6 +7,7 @@ import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.common.protocol.Duty;
 import consul.launcher.operator.aws.AwsFailure.AwsException;
@@ -148,7 +149,7 @@ final class HookTaskTest {
     void completesALaunchWithoutALeaderOnlyWhileARestoreIsBlocked(BootstrapReport.Cause cause, String answer) {
         DutyDriver hooks = launch();
         agent.leader = "";
-        new BootstrapReport(new LauncherFiles(data)).write(new BootstrapReport.Wait(cause, "a line"));
+        new BootstrapReport(new LauncherFiles(data)).write(new BootstrapReport.Wait(cause, new ReportLine("a line")));
 
         poll(hooks, 1);
 

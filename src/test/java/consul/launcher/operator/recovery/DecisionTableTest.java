@@ -185,7 +185,7 @@ class DecisionTableTest {
                 : Scene.key(decision);
         assertTrue(key.startsWith(row.decision()), Scene.key(decision) + ": " + RecoveryReporter.headline(decision));
         if (decision instanceof Decision.Blocked<RecoveryPlan> blocked) {
-            String next = blocked.nextStep();
+            String next = blocked.nextStep().orElse("");
             boolean needsNoStep = blocked.isBlockedBy(BlockedReason.PROOF_INCOMPLETE);
             assertTrue(needsNoStep ? next.isEmpty() : next.length() > 10 && !next.contains("{}"), next);
             blocked.subjects()

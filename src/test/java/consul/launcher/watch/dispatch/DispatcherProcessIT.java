@@ -179,18 +179,14 @@ final class DispatcherProcessIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "3000, no answer in time, too little memory",
-        "300, no answer in time, no answer in time",
-        "3000, EC2 denies it, EC2 denies it"
-    })
-    void blamesTheMemoryOnlyForATimeoutAfterMuchRereading(long mebibytes, String reported, String logged) {
+    @CsvSource({"3000, true, too little memory", "300, true, the search failed", "3000, false, the search failed"})
+    void blamesTheMemoryOnlyForATimeoutAfterMuchRereading(long mebibytes, boolean isTimeout, String logged) {
         room = OperatorRoom.tight(Set.of(Duty.REJOIN), new ThrashingGuard(data, () -> false));
         run("""
                 mkdir $$; echo 'read_bytes: %d' >$$/io
-                echo '{"type":"FaultReport","topic":"search","fault":"any","line":"%s"}'
+                echo '{"type":"FaultFound","topic":"search","fault":"any","line":"the search failed","isTimeout":%s}'
                 reply; read -r end
-                """.formatted(mebibytes << 20, reported), PATIENT);
+                """.formatted(mebibytes << 20, isTimeout), PATIENT);
 
         pollUntil("the reply", () -> dispatcher.isDone(Duty.QUORUM));
         log.assertHas(logged);

@@ -10,6 +10,7 @@ import consul.launcher.agent.api.RaftServer;
 import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.config.CertificateExpiry;
 import consul.launcher.agent.config.ExplicitSettings;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.common.variable.Environment;
 import consul.launcher.testkit.FakeAgent;
 import consul.launcher.testkit.MockServers;
@@ -72,7 +73,7 @@ final class ConditionProbeTest {
     })
     void excusesAClosedApiOnlyWhileARestoreIsUnderWay(boolean isBlocked, boolean isClosed, AgentCondition expected) {
         var client = isClosed ? agent.open().at("127.0.0.2") : agent.open();
-        var restore = Optional.of(new PendingRestore(isBlocked, "a line"));
+        var restore = Optional.of(new PendingRestore(isBlocked, new ReportLine("a line")));
         var probe = new ConditionProbe(AgentRole.SERVER, client, () -> restore, certificates, List::of);
 
         assertEquals(expected, probe.find(AgentObservation.of(client.leader()), STARTING));
@@ -81,7 +82,7 @@ final class ConditionProbeTest {
     @Test
     void ignoresTheReportOfARestoreOnceThereIsALeader() {
         agent.leader = agent.raftAddress();
-        var restore = Optional.of(new PendingRestore(false, "a line"));
+        var restore = Optional.of(new PendingRestore(false, new ReportLine("a line")));
         var probe = new ConditionProbe(AgentRole.SERVER, agent.open(), () -> restore, certificates, List::of);
 
         assertEquals(

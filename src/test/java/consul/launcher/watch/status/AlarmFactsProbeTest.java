@@ -11,6 +11,7 @@ import consul.launcher.agent.command.AgentRole;
 import consul.launcher.agent.command.Discovery;
 import consul.launcher.agent.data.BootstrapReport;
 import consul.launcher.agent.data.LauncherFiles;
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.agent.servers.VoterProgress;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
@@ -128,7 +129,7 @@ final class AlarmFactsProbeTest {
     @ParameterizedTest
     @CsvSource({"BLOCKED_RESTORE, 1", "RESTORE, 0", "EARLIER_CLUSTER, 0"})
     void raisesTheAlarmWaitingOnlyForABlockedRestoreWithoutALeader(BootstrapReport.Cause cause, long waiting) {
-        new BootstrapReport(new LauncherFiles(data)).write(new BootstrapReport.Wait(cause, "a line"));
+        new BootstrapReport(new LauncherFiles(data)).write(new BootstrapReport.Wait(cause, new ReportLine("a line")));
         assertEquals(0, probe().read(writes).figures().get("waiting"));
 
         agent.leader = "";

@@ -3,6 +3,7 @@ package consul.launcher.watch.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import consul.launcher.agent.data.ReportLine;
 import consul.launcher.agent.servers.Voters;
 import consul.launcher.watch.health.PendingRestore;
 import consul.launcher.watch.protection.Protection;
@@ -161,7 +162,9 @@ final class ClusterFindingsTest {
         var facts = new AlarmFacts(
                 true,
                 /* hasPlan= */ false,
-                waits ? Optional.of(new PendingRestore(/* isBlocked= */ true, "a line")) : Optional.empty(),
+                waits
+                        ? Optional.of(new PendingRestore(/* isBlocked= */ true, new ReportLine("a line")))
+                        : Optional.empty(),
                 Optional.of(tolerance),
                 Optional.empty(),
                 Optional.of(certificates),

@@ -146,7 +146,7 @@ final class RestoreOracle {
     }
 
     private boolean needsPerson(Wait wait) {
-        String line = wait.line();
+        String line = wait.line().text();
         if (wait.cause() != Cause.BLOCKED_RESTORE || !line.contains("Next: ")) {
             return false;
         }
