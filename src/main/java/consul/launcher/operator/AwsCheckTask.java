@@ -41,7 +41,8 @@ record AwsCheckTask(ClusterObserver observer, Optional<Tag> tag, Optional<Lifecy
 
     private void trySearch(Tag wanted, Step step) {
         DescribeInstancesResult result = observer.findTaggedInstances();
-        Optional<Observation> missingTag = TagSearch.missingOwnTag(wanted, result, observer.instanceId());
+        Optional<Observation> missingTag =
+                observer.instanceId().flatMap(own -> TagSearch.missingOwnTag(wanted, result, own));
         missingTag.ifPresent(fault -> step.warn("own tag", fault.text()));
         step.observe(missingTag.orElseGet(() -> TagSearch.observe(wanted, result)));
     }

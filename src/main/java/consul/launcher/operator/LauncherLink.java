@@ -49,9 +49,9 @@ final class LauncherLink {
     void request(Message message) throws IOException {
         send(message);
         try {
-            String error = receipts.take().error();
-            if (!error.isEmpty()) {
-                throw new IOException(error);
+            switch (receipts.take()) {
+                case Message.RequestServed _ -> {}
+                case Message.RequestFailed(String why) -> throw new IOException(why);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

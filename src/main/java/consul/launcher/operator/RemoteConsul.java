@@ -19,12 +19,12 @@ record RemoteConsul(LauncherLink launcher, LockFile lock) implements ConsulContr
 
     @Override
     public void startAsBefore() throws IOException {
-        start("");
+        start(new Message.StartAsBefore());
     }
 
     @Override
     public void startWithPlan(String hash) throws IOException {
-        start(hash);
+        start(new Message.StartWithPlan(hash));
     }
 
     @Override
@@ -32,9 +32,9 @@ record RemoteConsul(LauncherLink launcher, LockFile lock) implements ConsulContr
         launcher.request(new Message.RestartToBootstrap());
     }
 
-    private void start(String plan) throws IOException {
+    private void start(Message request) throws IOException {
         try {
-            launcher.request(new Message.StartConsul(plan));
+            launcher.request(request);
         } finally {
             lock.release();
         }

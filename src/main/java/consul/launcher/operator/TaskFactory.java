@@ -136,7 +136,7 @@ final class TaskFactory {
         return new RestoreWatch(new RestoreContext(
                 settings.snapshot(),
                 goal.servers(),
-                StoreOwner.scopeOf(settings, known(assignment.region())),
+                StoreOwner.scopeOf(settings, assignment.region()),
                 store,
                 new DiskRaftSeed(settings, store, own, files.files().restoredSnapshot(), log),
                 observer.agents(),
@@ -197,17 +197,13 @@ final class TaskFactory {
     }
 
     private ExpectedNode expectedNode() {
-        return new ExpectedNode(known(assignment.nodeId()), files.data());
+        return new ExpectedNode(assignment.nodeId(), files.data());
     }
 
     private Identity identity() {
         Origin origin = Origin.metadata("the launcher");
-        Optional<Sourced<String>> instanceId = known(assignment.instanceId()).map(id -> new Sourced<>(id, origin));
-        Optional<Sourced<String>> region = known(assignment.region()).map(name -> new Sourced<>(name, origin));
+        Optional<Sourced<String>> instanceId = assignment.instanceId().map(id -> new Sourced<>(id, origin));
+        Optional<Sourced<String>> region = assignment.region().map(name -> new Sourced<>(name, origin));
         return new Identity(instanceId, Optional.empty(), region, Map.of(), NetworkMode.UNKNOWN);
-    }
-
-    private static Optional<String> known(String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 }

@@ -108,7 +108,8 @@ final class PollLoop {
         Agents agents = new ConsulAgents(client, client::at, /* asksForLeader= */ false);
         this.tracker = new AgentStateTracker(agent.profile(), agents, agent.files(), agent.clock(), log);
         this.nodeId = nodeId;
-        String owner = agent.serverStart().isNewNode() ? agent.profile().instanceId() : "";
+        Optional<String> owner =
+                agent.profile().instanceId().filter(_ -> agent.serverStart().isNewNode());
         this.bootstrap = new DeferredBootstrap(
                 agent.serverStart().defersBootstrap(),
                 agent.serverStart().mayRestore(),

@@ -201,7 +201,7 @@ final class TypedValuesTest {
         PlannedAgent agent = plan(SERVER + features + name + "=x").starts().says(name);
 
         DutyProfile profile = DutyProfile.of(
-                AgentRole.SERVER, agent.settings(), agent.result().discovery(), "");
+                AgentRole.SERVER, agent.settings(), agent.result().discovery(), Optional.empty());
 
         assertEquals(duties, profile.duties().stream().map(Duty::name).collect(Collectors.joining(" ")));
     }

@@ -38,9 +38,9 @@ final class OperatorProcessIT {
     void answersACallAndEndsWithItsInput() throws IOException {
         Message assignment = new Message.Assignment(
                 Map.of("CONSUL_DATA_DIR", home.toString()),
-                "",
-                "eu-west-1",
-                "",
+                Optional.empty(),
+                Optional.of("eu-west-1"),
+                Optional.empty(),
                 Message.ServerSetup.NONE,
                 Instant.EPOCH);
         Need need = new Need(Need.Cause.STARTING, Instant.EPOCH);
@@ -77,7 +77,12 @@ final class OperatorProcessIT {
             };
             Map<String, String> variables = Map.of("CONSUL_DATA_DIR", home.toString(), "CONSUL_HTTP_ADDR", own.url());
             Message assignment = new Message.Assignment(
-                    variables, own.name, "eu-west-1", own.id, Message.ServerSetup.NONE, Instant.EPOCH);
+                    variables,
+                    Optional.of(own.name),
+                    Optional.of("eu-west-1"),
+                    Optional.of(own.id),
+                    Message.ServerSetup.NONE,
+                    Instant.EPOCH);
             Need need = new Need(Need.Cause.NO_LEADER, Instant.EPOCH);
             Message call = new Message.Call(Duty.QUORUM, need, 0, Optional.empty(), Json.newObject());
             Path input = Files.write(

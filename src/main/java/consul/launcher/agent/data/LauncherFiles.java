@@ -114,10 +114,8 @@ public final class LauncherFiles {
     }
 
     /// Marks the data as this instance's, unless it belongs to an instance already.
-    ///
-    /// @param instanceId empty for no instance, which marks nothing
     public void adopt(String instanceId) throws IOException {
-        if (!instanceId.isEmpty() && read(OWNER).isEmpty()) {
+        if (read(OWNER).isEmpty()) {
             write(OWNER, instanceId + "\n");
         }
     }

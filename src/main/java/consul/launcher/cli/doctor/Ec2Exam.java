@@ -87,8 +87,10 @@ final class Ec2Exam {
             return Optional.empty();
         }
         AgentSettings.Tag tag = settings.agent().tag().orElseThrow();
-        String ownInstance = role == AgentRole.SERVER ? identity.instanceId().orElse("") : "";
-        return TagSearch.missingOwnTag(tag, tagged, ownInstance).or(() -> Optional.of(TagSearch.observe(tag, tagged)));
+        return identity.instanceId()
+                .filter(_ -> role == AgentRole.SERVER)
+                .flatMap(own -> TagSearch.missingOwnTag(tag, tagged, own))
+                .or(() -> Optional.of(TagSearch.observe(tag, tagged)));
     }
 
     /// A client whose problems with its settings go into the report.

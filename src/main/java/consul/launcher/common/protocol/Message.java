@@ -9,8 +9,7 @@ import java.util.Optional;
 /// One line between the launcher and its operator.
 public sealed interface Message {
 
-    /// The operator's first message: the facts that it can't read from its environment. An unknown value is an empty
-    /// string.
+    /// The operator's first message: the facts that it can't read from its environment.
     ///
     /// @param variables the agent's address and data directory, and the cluster settings that follow from the
     ///     agent's configuration
@@ -18,9 +17,9 @@ public sealed interface Message {
     /// @param clockOrigin of the launcher's [SteadyClock], so that both processes have the same time
     record Assignment(
             Map<String, String> variables,
-            String instanceId,
-            String region,
-            String nodeId,
+            Optional<String> instanceId,
+            Optional<String> region,
+            Optional<String> nodeId,
             ServerSetup server,
             Instant clockOrigin)
             implements Message {}
@@ -71,13 +70,20 @@ public sealed interface Message {
 
     record StopConsul() implements Message {}
 
-    /// @param plan the hash of the recovery plan to start Consul with; an empty string to start it with its old state
-    record StartConsul(String plan) implements Message {}
+    /// Starts Consul with its old state.
+    record StartAsBefore() implements Message {}
+
+    /// @param hash of the recovery plan whose `peers.json` Consul is to read
+    record StartWithPlan(String hash) implements Message {}
 
     record RestartToBootstrap() implements Message {}
 
-    /// @param error why Consul wasn't stopped or started; an empty string on success
-    record Receipt(String error) implements Message {}
+    /// The launcher's answer to a request to stop or start Consul.
+    sealed interface Receipt extends Message {}
+
+    record RequestServed() implements Receipt {}
+
+    record RequestFailed(String why) implements Receipt {}
 
     record Heartbeat() implements Message {}
 }

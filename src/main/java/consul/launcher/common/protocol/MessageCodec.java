@@ -10,10 +10,12 @@ import consul.launcher.common.protocol.Message.FaultFound;
 import consul.launcher.common.protocol.Message.FaultGone;
 import consul.launcher.common.protocol.Message.Heartbeat;
 import consul.launcher.common.protocol.Message.Observed;
-import consul.launcher.common.protocol.Message.Receipt;
 import consul.launcher.common.protocol.Message.Reply;
+import consul.launcher.common.protocol.Message.RequestFailed;
+import consul.launcher.common.protocol.Message.RequestServed;
 import consul.launcher.common.protocol.Message.RestartToBootstrap;
-import consul.launcher.common.protocol.Message.StartConsul;
+import consul.launcher.common.protocol.Message.StartAsBefore;
+import consul.launcher.common.protocol.Message.StartWithPlan;
 import consul.launcher.common.protocol.Message.StopConsul;
 import consul.launcher.common.protocol.Prerequisite.Observation;
 import java.time.DateTimeException;
@@ -34,9 +36,9 @@ public final class MessageCodec {
         switch (message) {
             case Assignment assignment -> {
                 assignment.variables().forEach(json.putObject("variables")::put);
-                json.put("instanceId", assignment.instanceId());
-                json.put("region", assignment.region());
-                json.put("nodeId", assignment.nodeId());
+                assignment.instanceId().ifPresent(value -> json.put("instanceId", value));
+                assignment.region().ifPresent(value -> json.put("region", value));
+                assignment.nodeId().ifPresent(value -> json.put("nodeId", value));
                 json.put("rpcPort", assignment.server().rpcPort());
                 json.put("waitsForEarlierCluster", assignment.server().waitsForEarlierCluster());
                 json.put("isSecondary", assignment.server().isSecondary());
@@ -70,9 +72,9 @@ public final class MessageCodec {
                 json.put("holds", observation.holds());
                 json.put("text", observation.text());
             }
-            case StartConsul start -> json.put("plan", start.plan());
-            case Receipt receipt -> json.put("error", receipt.error());
-            case StopConsul _, RestartToBootstrap _, Heartbeat _ -> {}
+            case StartWithPlan(String hash) -> json.put("hash", hash);
+            case RequestFailed(String why) -> json.put("why", why);
+            case StopConsul _, StartAsBefore _, RequestServed _, RestartToBootstrap _, Heartbeat _ -> {}
         }
         return json.toString();
     }
@@ -100,9 +102,11 @@ public final class MessageCodec {
             case "FaultGone" -> new FaultGone(Json.text(json, "topic"), Json.text(json, "line"));
             case "Observed" -> new Observed(readObservation(json));
             case "StopConsul" -> new StopConsul();
-            case "StartConsul" -> new StartConsul(Json.text(json, "plan"));
+            case "StartAsBefore" -> new StartAsBefore();
+            case "StartWithPlan" -> new StartWithPlan(Json.text(json, "hash"));
             case "RestartToBootstrap" -> new RestartToBootstrap();
-            case "Receipt" -> new Receipt(Json.text(json, "error"));
+            case "RequestServed" -> new RequestServed();
+            case "RequestFailed" -> new RequestFailed(Json.text(json, "why"));
             case "Heartbeat" -> new Heartbeat();
             default -> throw new JsonException("its type is unknown");
         };
@@ -113,9 +117,9 @@ public final class MessageCodec {
         json.path("variables").forEachEntry((name, value) -> variables.put(name, value.asText()));
         return new Assignment(
                 variables,
-                Json.text(json, "instanceId"),
-                Json.text(json, "region"),
-                Json.text(json, "nodeId"),
+                json.optional("instanceId").map(JsonNode::asText),
+                json.optional("region").map(JsonNode::asText),
+                json.optional("nodeId").map(JsonNode::asText),
                 new Message.ServerSetup(
                         (int) Json.number(json, "rpcPort"),
                         Json.flag(json, "waitsForEarlierCluster"),

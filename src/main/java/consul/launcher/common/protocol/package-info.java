@@ -4,7 +4,7 @@
 /// launcher                            operator
 ///    ── Assignment ──────────────────▶   once: which agent, which instance
 ///    ── Call(duty) ──────────────────▶   one step of a duty
-///    ◀─────────── StopConsul, StartConsul   only in a recovery; each is answered by a Receipt
+///    ◀─────────── StopConsul, Start…        in a recovery or a restore; each is answered by a Receipt
 ///    ◀─────────── FaultReport               a fault that the launcher logs once
 ///    ◀─────────── Reply(duty, when next)
 ///    ◀─────────── Heartbeat

@@ -11,7 +11,6 @@ import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
 import consul.launcher.operator.aws.Ec2Instance.State;
-import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.MemberIndex;
 import consul.launcher.operator.evidence.AllAccountedFor;
 import consul.launcher.operator.evidence.RecoveryFacts;
@@ -58,7 +57,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
 
         public static Goal of(Settings settings, Message.Assignment assignment) {
             boolean canAskEc2 = settings.agent().tag().isPresent()
-                    && !assignment.instanceId().isEmpty()
+                    && assignment.instanceId().isPresent()
                     && new FailSafe(settings).allowsAws();
             return new Goal(
                     // A server with -bootstrap expects only itself.
@@ -192,7 +191,7 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
         MemberIndex inGossip = MemberIndex.of(alive);
         List<Ec2Instance> silent = new ArrayList<>();
         for (Ec2Instance instance : tagged()) {
-            boolean isOwn = instance.id().equals(facts.instanceId());
+            boolean isOwn = facts.isOwnInstance(instance.id());
             boolean isDead = facts.ledger().proof(instance.id()).isPresent();
             if (!isOwn && !isDead && unreported.contains(instance.id()) && !passesProbe(instance, inGossip)) {
                 silent.add(instance);
@@ -235,11 +234,12 @@ public record BootstrapPolicy(RecoveryFacts facts, Map<String, PeerProbe> probes
 
     /// If EC2 has never answered this server, it may never do so, and the cluster must get a leader all the same.
     private Decision<Permit> decideByEc2(Set<String> givenUp) {
-        if (Ec2Answers.trusted(facts.ec2().tagged(), facts.instanceId()).isPresent()) {
+        if (facts.trusted(facts.ec2().tagged()).isPresent()) {
             return new Decision.Do<>(new Permit(givenUp));
         }
         String detail = switch (facts.ec2().tagged()) {
-            case Instances _ -> "its answer doesn't show " + facts.instanceId() + " running with the tag";
+            case Instances _ ->
+                "its answer doesn't show " + facts.instanceId().orElse("this instance") + " running with the tag";
             case AwsFailure failure -> failure.detail();
         };
         if (facts.ledger().listed().isPresent()) {

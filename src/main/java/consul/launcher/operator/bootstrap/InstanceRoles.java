@@ -24,7 +24,7 @@ final class InstanceRoles {
     /// @param probes by address, of the agents that gave no report
     InstanceRoles(RecoveryFacts facts, List<Ec2Instance> tagged, Map<String, PeerProbe> probes) {
         this.probes = probes;
-        seenAsServers.add(facts.instanceId());
+        facts.instanceId().ifPresent(seenAsServers::add);
         facts.ledger().names().values().forEach(seenAsServers::addAll);
         MemberIndex inGossip = MemberIndex.of(facts.members());
         for (Ec2Instance instance : tagged) {

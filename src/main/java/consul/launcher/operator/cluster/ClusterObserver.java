@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,8 +29,8 @@ import java.util.function.BinaryOperator;
 
 /// Gathers facts from the local agent, from EC2 and from the other agents. It changes nothing and decides nothing.
 ///
-/// @param instanceId the id of this EC2 instance; an empty string if it isn't known
-public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLookup ec2, InstantSource clock) {
+/// @param instanceId the id of this EC2 instance; empty if it isn't known
+public record ClusterObserver(Optional<String> instanceId, Agents agents, Ec2InstanceLookup ec2, InstantSource clock) {
 
     /// Orders two answers of one agent, so that neither a leader nor an entry is overlooked.
     private static final Comparator<AgentReport> LEADER_THEN_BEST_LOG = Comparator.comparing(
@@ -68,7 +69,7 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
 
         Set<String> ids = new TreeSet<>(knownInstances);
         ids.addAll(further);
-        ids.add(instanceId);
+        instanceId.ifPresent(ids::add);
         switch (tagged) {
             case Instances found -> found.all().forEach(instance -> ids.add(instance.id()));
             case AwsFailure _ -> {}
@@ -100,8 +101,7 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
         var servers = MemberIndex.of(own.servers());
         List<Ec2Instance> kept = new ArrayList<>();
         for (Ec2Instance instance : found.all()) {
-            boolean hasServer =
-                    instance.id().equals(instanceId) || known.contains(instance.id()) || servers.has(instance);
+            boolean hasServer = isOwn(instance) || known.contains(instance.id()) || servers.has(instance);
             if (hasServer || !clients.has(instance)) {
                 kept.add(instance);
             }
@@ -156,7 +156,7 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
     private Map<String, String> namesByAddress(LocalAgentAnswers own, Ec2Answers round) {
         Map<String, String> names = new TreeMap<>();
         for (Ec2Instance instance : round.namedByTag()) {
-            if (instance.primaryAddress().isPresent() && !instance.id().equals(instanceId)) {
+            if (instance.primaryAddress().isPresent() && !isOwn(instance)) {
                 names.put(instance.primaryAddress().get(), instance.id());
             }
         }
@@ -167,5 +167,9 @@ public record ClusterObserver(String instanceId, Agents agents, Ec2InstanceLooku
         }
         own.report().ifPresent(self -> names.remove(Member.host(self.address())));
         return names;
+    }
+
+    private boolean isOwn(Ec2Instance instance) {
+        return instanceId.equals(Optional.of(instance.id()));
     }
 }

@@ -34,7 +34,7 @@ public final class Liveness {
         Set<String> names = new TreeSet<>(facts.ledger().namesOf(raftId));
         answers.withId(raftId).forEach(answer -> names.add(answer.name()));
         if (facts.self().isPresent() && facts.self().get().raftId().equals(raftId)) {
-            names.add(facts.instanceId());
+            facts.instanceId().ifPresent(names::add);
             facts.data().owner().ifPresent(names::add);
         }
         return names;

@@ -63,7 +63,10 @@ public final class RecoveryEvidence {
         sightings.polled(observer.clock().instant());
         return switch (answer) {
             case Ok(String leader) -> {
-                sightings.add(observer.instanceId(), leader, observer.clock().instant());
+                sightings.add(
+                        observer.instanceId().orElse("this server"),
+                        leader,
+                        observer.clock().instant());
                 yield !leader.isEmpty();
             }
             // No plan follows from that: it needs this agent's report, and the proven death of a majority.
@@ -75,7 +78,9 @@ public final class RecoveryEvidence {
         LocalAgentAnswers seen = observer.askLocalAgent();
         // Without the member list it is unknown which servers must answer, so the agent counts as not answering.
         ApiAnswer<AgentReport> self = seen.self()
-                .then(report -> seen.members().then(_ -> new ApiAnswer.Ok<>(report.withName(observer.instanceId()))));
+                .then(report -> seen.members()
+                        .then(_ -> new Ok<>(
+                                observer.instanceId().map(report::withName).orElse(report))));
         own = new LocalAgentAnswers(self, seen.members());
         return own;
     }
@@ -128,9 +133,12 @@ public final class RecoveryEvidence {
         List<AgentReport> allAnswers = new ArrayList<>(seen.answers());
         self.ifPresent(allAnswers::add);
 
-        RecoveryLedger known = ledger.get().observe(seen.ec2(), seen.instanceId());
+        RecoveryLedger known = seen.instanceId()
+                .map(id -> ledger.get().observe(seen.ec2(), id))
+                .orElse(ledger.get());
         known = instances.learn(known, servers, allAnswers, catalog);
-        Optional<Instances> listed = Ec2Answers.trusted(seen.ec2().byId(), seen.instanceId());
+        Optional<Instances> listed =
+                seen.instanceId().flatMap(id -> Ec2Answers.trusted(seen.ec2().byId(), id));
         if (listed.isPresent()) {
             known = ServerInstances.forgetMereNames(known, servers, allAnswers, listed.get());
         }

@@ -4,6 +4,8 @@ import consul.launcher.agent.api.Member;
 import consul.launcher.agent.data.LauncherFiles.DataState;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.RecoverySettings;
+import consul.launcher.operator.aws.DescribeInstancesResult;
+import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.Refusal;
 import consul.launcher.operator.ledger.DeathProof;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 
 /// Everything that one server's operator knows at one moment.
 ///
-/// @param instanceId this server's EC2 instance id; an empty string if it isn't known
+/// @param instanceId this server's EC2 instance id; empty if it isn't known
 /// @param self the local agent, empty if it didn't answer; with Consul stopped, its answer from just before
 /// @param watchedSince since when this server has watched for a leader without a gap
 /// @param leaders the last leader that each agent knew, the local agent among them
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 public record RecoveryFacts(
         Instant at,
         RecoverySettings settings,
-        String instanceId,
+        Optional<String> instanceId,
         Optional<AgentReport> self,
         DataState data,
         Instant watchedSince,
@@ -46,6 +48,15 @@ public record RecoveryFacts(
         members = List.copyOf(members);
         answers = List.copyOf(answers);
         refusals = List.copyOf(refusals);
+    }
+
+    public boolean isOwnInstance(String id) {
+        return instanceId.equals(Optional.of(id));
+    }
+
+    /// See [Ec2Answers#trusted].
+    public Optional<Instances> trusted(DescribeInstancesResult result) {
+        return instanceId.flatMap(own -> Ec2Answers.trusted(result, own));
     }
 
     /// The servers that have answered and have raft data, this one included, the best log first.

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Decides which of the tagged instances an agent is joined to. Pure.
@@ -23,7 +24,7 @@ final class JoinPolicy {
     /// @param round counts the attempts. Each attempt begins with another instance, since an instance that hangs
     ///     can use up a whole round
     static List<Ec2Instance> decide(
-            String instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged, int round) {
+            Optional<String> instanceId, AgentReport self, List<Member> members, List<Ec2Instance> tagged, int round) {
         MemberIndex known = MemberIndex.ofAlive(members);
         List<Ec2Instance> unknown = new ArrayList<>(tagged);
         unknown.removeIf(
@@ -38,8 +39,8 @@ final class JoinPolicy {
                 && instance.primaryAddress().isPresent();
     }
 
-    private static boolean isOwn(Ec2Instance instance, String instanceId, AgentReport self) {
-        return instance.id().equals(instanceId) || instance.isAtAny(Set.of(Member.host(self.address())));
+    private static boolean isOwn(Ec2Instance instance, Optional<String> instanceId, AgentReport self) {
+        return instanceId.equals(Optional.of(instance.id())) || instance.isAtAny(Set.of(Member.host(self.address())));
     }
 
     /// Whether a server with raft data may join another server. The leader of another cluster would overwrite this

@@ -53,15 +53,13 @@ public record TagSearch(Ec2InstanceLookup ec2, Tag tag, Consumer<FaultReport> la
     }
 
     /// The fault of a search that finds instances, but not this server's.
-    ///
-    /// @param ownInstance an empty string if it isn't known
     public static Optional<Observation> missingOwnTag(Tag tag, DescribeInstancesResult result, String ownInstance) {
         boolean isMissing = switch (result) {
             case Instances found ->
                 observe(tag, found).holds() && found.state(ownInstance).isEmpty();
             case AwsFailure _ -> false;
         };
-        if (!isMissing || ownInstance.isEmpty()) {
+        if (!isMissing) {
             return Optional.empty();
         }
         return Optional.of(SEARCH_BY_TAG.fails("this server's instance " + ownInstance + " doesn't carry " + shown(tag)

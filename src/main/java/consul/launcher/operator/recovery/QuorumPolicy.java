@@ -7,7 +7,6 @@ import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.Quorum;
 import consul.launcher.common.text.InstanceId;
 import consul.launcher.operator.aws.AwsFailure;
-import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.cluster.Refusal;
 import consul.launcher.operator.evidence.AllAccountedFor;
 import consul.launcher.operator.evidence.BlockedReason;
@@ -119,8 +118,7 @@ public final class QuorumPolicy {
     /// Where EC2 can't show further servers, those in gossip are all that count. If none of them has raft data, the
     /// guards below would ask for settings, or for a `peers.json`, that recover nothing.
     private Optional<Decision<RecoveryPlan>> nothingToRecover() {
-        boolean asksEc2 =
-                InstanceId.isOne(facts.instanceId()) && facts.settings().tag().isPresent();
+        boolean asksEc2 = knowsOwnInstance() && facts.settings().tag().isPresent();
         boolean haveAllAnswered = facts.self().isPresent()
                 && facts.members().stream()
                         .filter(Member::isServer)
@@ -137,7 +135,7 @@ public final class QuorumPolicy {
         if (facts.self().isEmpty()) {
             return blocked(BlockedReason.NO_LOCAL_ANSWER, List.of(), "");
         }
-        if (!InstanceId.isOne(facts.instanceId())) {
+        if (!knowsOwnInstance()) {
             return blocked(BlockedReason.NO_INSTANCE_ID, List.of(), "");
         }
         if (facts.data().peersFile() == PeersFile.STRAY) {
@@ -145,6 +143,10 @@ public final class QuorumPolicy {
             return blocked(BlockedReason.STRAY_PEERS_JSON, List.of(file), "");
         }
         return Optional.empty();
+    }
+
+    private boolean knowsOwnInstance() {
+        return facts.instanceId().filter(InstanceId::isOne).isPresent();
     }
 
     /// The list of the instances with the tag must be complete, and from the right account and region.
@@ -156,8 +158,8 @@ public final class QuorumPolicy {
         if (facts.ec2().tagged() instanceof AwsFailure failure) {
             return blocked(BlockedReason.EC2, List.of(failure.detail()), failure.message());
         }
-        String own = facts.instanceId();
-        if (Ec2Answers.trusted(facts.ec2().tagged(), own).isEmpty()) {
+        if (facts.trusted(facts.ec2().tagged()).isEmpty()) {
+            String own = facts.instanceId().orElseThrow();
             String detail = "no running " + own + " among the instances with the tag " + tag.get();
             return blocked(BlockedReason.OWN_INSTANCE_UNSEEN, List.of(own), detail);
         }
@@ -229,7 +231,7 @@ public final class QuorumPolicy {
         Optional<String> owner = facts.data().owner();
         if (owner.isEmpty()) {
             reasons.add(ByHand.OWNER_UNKNOWN);
-        } else if (!owner.get().equals(facts.instanceId())) {
+        } else if (!facts.isOwnInstance(owner.get())) {
             reasons.add(ByHand.FOREIGN_DISK);
         }
         if (!candidates().contains(facts.self().orElseThrow())) {

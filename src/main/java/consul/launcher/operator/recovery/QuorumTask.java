@@ -144,9 +144,12 @@ public final class QuorumTask implements Task {
     }
 
     private void warnOfForeignData() throws IOException {
-        String self = context.instanceId();
+        if (context.instanceId().isEmpty()) {
+            return;
+        }
+        String self = context.instanceId().get();
         String owner = context.files().read(LauncherFiles.OWNER).orElse(self);
-        if (!self.isEmpty() && !owner.equals(self)) {
+        if (!owner.equals(self)) {
             context.log()
                     .warn("the data directory " + context.files().data() + " was written by " + owner + ", this is "
                             + self + ": automatic quorum recovery is off for this server");

@@ -12,6 +12,7 @@ import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.raft.RaftCopier;
 import consul.launcher.operator.task.Decision;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -36,7 +37,7 @@ record RecoveryContext(
         return observer.clock().instant();
     }
 
-    String instanceId() {
+    Optional<String> instanceId() {
         return observer.instanceId();
     }
 

@@ -45,7 +45,7 @@ record RecoveryPlanText(RecoveryPlan plan) {
     private List<String> dead() {
         List<String> lines = new ArrayList<>();
         lines.add("Dead for good (EC2 said terminated, twice, each time with "
-                + plan.facts().instanceId() + " running in the same answer)");
+                + plan.facts().instanceId().orElseThrow() + " running in the same answer)");
         for (DeadServer dead : plan.dead()) {
             String role = dead.server().voter() ? "voter" : "non-voter";
             String proofs = dead.proofs().stream()

@@ -56,7 +56,9 @@ record RecoveryPreparation(
     }
 
     private Next learn(int earlierRuns, Instant changedAt) throws IOException {
-        context.files().adopt(context.instanceId());
+        if (context.instanceId().isPresent()) {
+            context.files().adopt(context.instanceId().get());
+        }
         LocalAgentAnswers own = evidence.askLocalAgent();
         if (!(own.self() instanceof ApiAnswer.Ok(AgentReport self))) {
             learnInstances(own, List.of());

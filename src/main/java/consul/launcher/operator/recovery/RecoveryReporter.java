@@ -174,7 +174,7 @@ public final class RecoveryReporter {
     }
 
     private void appendAudit(String text) throws IOException {
-        files.appendAudit(context.now() + " " + context.instanceId() + " " + text + "\n");
+        files.appendAudit(context.now() + " " + context.instanceId().orElse("") + " " + text + "\n");
     }
 
     /// The order that the user has given since the last call, if any.

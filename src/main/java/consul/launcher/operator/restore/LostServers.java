@@ -1,7 +1,6 @@
 package consul.launcher.operator.restore;
 
 import consul.launcher.common.text.InstanceId;
-import consul.launcher.operator.cluster.Ec2Answers;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.store.StoreOwner.Server;
 import java.time.Duration;
@@ -28,7 +27,7 @@ record LostServers(RecoveryFacts facts, Set<String> asked) {
                 .isPresent();
         return wasAsked
                 && isOld
-                && Ec2Answers.trusted(facts.ec2().byId(), facts.instanceId())
+                && facts.trusted(facts.ec2().byId())
                         .filter(listed -> listed.state(instance).isEmpty())
                         .isPresent();
     }

@@ -26,7 +26,7 @@ public record OwnServer(Agents agents, ExpectedNode node, ServerSetup setup, Com
         Optional<Instant> emptySince = new NewServerMark(node.dataDirectory()).read();
         if (facts.self().isPresent()) {
             AgentReport self = facts.self().get();
-            String name = facts.instanceId().isEmpty() ? self.agent().nodeName() : facts.instanceId();
+            String name = facts.instanceId().orElse(self.agent().nodeName());
             var server = new Server(self.raftId(), name, self.address(), emptySince);
             return new Self(server, self.agent().datacenter(), self.agent().version());
         }
@@ -38,7 +38,7 @@ public record OwnServer(Agents agents, ExpectedNode node, ServerSetup setup, Com
                     + " a token that works without a leader");
         }
         String address = Member.hostAndPort(host.get(), setup.rpcPort());
-        String name = facts.instanceId().isEmpty() ? address : facts.instanceId();
+        String name = facts.instanceId().orElse(address);
         var server = new Server(id.get().toLowerCase(Locale.ROOT), name, address, emptySince);
         return new Self(server, datacenter, ConsulVersion.askOrNewest(runner).toString());
     }

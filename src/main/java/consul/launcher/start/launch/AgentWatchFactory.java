@@ -170,8 +170,7 @@ final class AgentWatchFactory {
     }
 
     private DutyProfile profile(Identity identity) {
-        DutyProfile profile = DutyProfile.of(
-                role, settings, plan.discovery(), identity.instanceId().orElse(""));
+        DutyProfile profile = DutyProfile.of(role, settings, plan.discovery(), identity.instanceId());
         if (plan.hasRoomForOperator()) {
             return profile;
         }
@@ -234,9 +233,9 @@ final class AgentWatchFactory {
                 String.join(" ", plan.discovery().names()));
         Message.Assignment assignment = new Message.Assignment(
                 variables,
-                identity.instanceId().orElse(""),
-                identity.region().map(Sourced::value).orElse(""),
-                expectedNode().given().orElse(""),
+                identity.instanceId(),
+                identity.region().map(Sourced::value),
+                expectedNode().given(),
                 serverSetup(),
                 clock.origin());
         boolean hasRoom = plan.membership().memory() == LaunchPlan.Memory.ENOUGH;

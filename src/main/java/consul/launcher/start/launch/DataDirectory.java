@@ -288,8 +288,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /// Up to 0.12.0, a leader registered the service `consul-restore` while a restore was waiting. Consul would
-    /// register
-    /// it again at each start, with a check that nobody renews.
+    /// register it again at each start, with a check that nobody renews.
     static void deleteRestoreService(Path data, Log log) {
         try {
             new StoredRegistrations(new LauncherFiles(data).files()).deleteService("consul-restore");
@@ -309,12 +308,15 @@ public final class DataDirectory implements AutoCloseable {
     /// Reports data that another instance wrote, according to the file `launcher/owner`. Empty if this instance wrote
     /// it, or the owner isn't known.
     private static Optional<Problem> foreignOwner(Path data, Identity identity) {
-        String self = identity.instanceId().orElse("");
+        if (identity.instanceId().isEmpty()) {
+            return Optional.empty();
+        }
+        String self = identity.instanceId().get();
         // Consul's user may write this file, so only an instance id counts.
         String written =
                 ConsulFiles.text(data.resolve(LauncherFiles.OWNER), MAX_OWNER).strip();
         String owner = InstanceId.isOne(written) ? written : self;
-        if (self.isEmpty() || owner.equals(self)) {
+        if (owner.equals(self)) {
             return Optional.empty();
         }
         return Optional.of(new Problem(

@@ -101,12 +101,12 @@ public record CloudAutoJoin(
     }
 
     public ServerSearch askOperator(Discovery discovery, Log log) {
-        String region = identity.region().map(Sourced::value).orElse("");
+
         var assignment = new Message.Assignment(
                 discovery.implied(),
-                "",
-                region,
-                "",
+                /* instanceId= */ Optional.empty(),
+                identity.region().map(Sourced::value),
+                /* nodeId= */ Optional.empty(),
                 Message.ServerSetup.NONE,
                 SteadyClock.start().origin());
         OperatorCommand operator =

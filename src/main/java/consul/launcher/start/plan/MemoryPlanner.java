@@ -73,7 +73,7 @@ record MemoryPlanner(ConfiguredAgent agent, Settings settings, Discovery discove
     }
 
     private Room decide(Limit limit) {
-        Set<Duty> duties = DutyProfile.of(agent.role().orElseThrow(), settings, discovery, "")
+        Set<Duty> duties = DutyProfile.of(agent.role().orElseThrow(), settings, discovery, Optional.empty())
                 .duties();
         if (duties.isEmpty()) {
             if (limit.mebibytes() < WITH_LAUNCHER_MIB) {

@@ -31,8 +31,8 @@ public final class ConsulPause implements ConsulControl {
     private final Log log;
 
     private volatile Phase phase = Phase.RUNNING;
-    /// The hash of the recovery plan that Consul was last started with; an empty string if there was none.
-    private volatile String plan = "";
+    /// The hash of the recovery plan that Consul was last started with.
+    private volatile Optional<String> plan = Optional.empty();
 
     /// When Consul was started in order to bootstrap; empty if it runs with its usual command.
     private volatile Optional<Instant> bootstrapsSince = Optional.empty();
@@ -49,7 +49,7 @@ public final class ConsulPause implements ConsulControl {
     public synchronized void stop() throws IOException {
         consul.pause();
         phase = Phase.STOPPED;
-        plan = "";
+        plan = Optional.empty();
         bootstrapsSince = Optional.empty();
     }
 
@@ -72,7 +72,7 @@ public final class ConsulPause implements ConsulControl {
         if (incident.isPresent()) {
             throw new IOException(incident.get());
         }
-        plan = hash;
+        plan = Optional.of(hash);
         consul.resume();
         phase = Phase.RUNNING;
     }
@@ -130,14 +130,13 @@ public final class ConsulPause implements ConsulControl {
     /// Withdraws the recovery plan or the restored snapshot if it has made Consul crash. Returns whether Consul should
     /// be started again.
     public boolean consulDied(int exitCode) {
-        return plan.isEmpty()
-                ? new RestoreJournal(files).rollBackAfterExit(exitCode, log)
-                : fatalPlans.rollBackAfterExit(plan, exitCode);
+        return plan.map(hash -> fatalPlans.rollBackAfterExit(hash, exitCode))
+                .orElseGet(() -> new RestoreJournal(files).rollBackAfterExit(exitCode, log));
     }
 
     /// Whether an operator may have written a recovery plan that hasn't been withdrawn.
     boolean mayHavePlan() {
-        return isPaused() || !plan.isEmpty();
+        return isPaused() || plan.isPresent();
     }
 
     /// Call when the launcher exits. Otherwise a Consul that is started without a launcher would read the leftover

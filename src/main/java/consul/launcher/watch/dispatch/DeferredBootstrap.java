@@ -30,7 +30,7 @@ public final class DeferredBootstrap {
     private static final Duration LONGEST_WAIT_FOR_OPERATOR = Duration.ofMinutes(5);
 
     private final boolean mayRestore;
-    private final String owner;
+    private final Optional<String> owner;
     private final Agents agents;
     private final ConsulPause consul;
     private final LauncherFiles files;
@@ -42,11 +42,11 @@ public final class DeferredBootstrap {
 
     /// @param isDeferred whether Consul was started with `bootstrap_expect` 0
     /// @param mayRestore whether the store may have a snapshot that the first leader must have
-    /// @param owner this instance's id if the server is a new node, and otherwise an empty string
+    /// @param owner this instance's id if the server is a new node
     public DeferredBootstrap(
             boolean isDeferred,
             boolean mayRestore,
-            String owner,
+            Optional<String> owner,
             Agents agents,
             ConsulPause consul,
             LauncherFiles files,
@@ -121,7 +121,9 @@ public final class DeferredBootstrap {
     /// The operator does this only after a poll has seen a leader, and a new server may lose its leader before that.
     private void adoptData() {
         try {
-            files.adopt(owner);
+            if (owner.isPresent()) {
+                files.adopt(owner.get());
+            }
         } catch (IOException e) {
             // The operator tries again once there is a leader, and warns.
         }

@@ -161,7 +161,9 @@ public final class Dispatcher implements Operators {
                 room.explain(report, process.pid()).logIfNew(log);
             case Message.Observed(Observation seen) -> observations.accept(seen);
             case Message.StopConsul _ -> process.send(receiptFor(() -> stopConsul(process)));
-            case Message.StartConsul(String plan) -> process.send(receiptFor(() -> startConsul(plan, process)));
+            case Message.StartAsBefore _ -> process.send(receiptFor(() -> startConsul(consul::startAsBefore, process)));
+            case Message.StartWithPlan(String hash) ->
+                process.send(receiptFor(() -> startConsul(() -> consul.startWithPlan(hash), process)));
             case Message.RestartToBootstrap _ -> process.send(receiptFor(consul::restartToBootstrap));
             case Message.Heartbeat _, Message.Assignment _, Message.Receipt _, Call _ -> {}
         }
@@ -175,9 +177,9 @@ public final class Dispatcher implements Operators {
     private static Message.Receipt receiptFor(Request request) {
         try {
             request.serve();
-            return new Message.Receipt("");
+            return new Message.RequestServed();
         } catch (IOException e) {
-            return new Message.Receipt(String.valueOf(e.getMessage()));
+            return new Message.RequestFailed(String.valueOf(e.getMessage()));
         }
     }
 
@@ -186,12 +188,8 @@ public final class Dispatcher implements Operators {
         process.expect(START_CONSUL, limits.consulStopped());
     }
 
-    private void startConsul(String plan, OperatorProcess process) throws IOException {
-        if (plan.isEmpty()) {
-            consul.startAsBefore();
-        } else {
-            consul.startWithPlan(plan);
-        }
+    private void startConsul(Request start, OperatorProcess process) throws IOException {
+        start.serve();
         process.fulfilled(START_CONSUL);
     }
 

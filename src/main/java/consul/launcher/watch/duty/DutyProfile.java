@@ -7,19 +7,25 @@ import consul.launcher.common.settings.FailSafe;
 import consul.launcher.common.settings.Settings;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /// The facts about a supervised agent that never change, and that the operator's duties depend on.
 ///
 /// @param duties the duties that are configured
 /// @param expectedServers the cluster's size; 0 if it isn't known
-/// @param instanceId the id of the agent's EC2 instance; an empty string if it isn't known
+/// @param instanceId the id of the agent's EC2 instance; empty if it isn't known
 /// @param jitter a random number from 0 to 1, so that the agents of a fleet don't all act at once
 /// @param comparesLogs whether the launcher compares the server's raft log with the leader's. That needs no operator
 public record DutyProfile(
-        AgentRole role, Set<Duty> duties, int expectedServers, String instanceId, double jitter, boolean comparesLogs) {
+        AgentRole role,
+        Set<Duty> duties,
+        int expectedServers,
+        Optional<String> instanceId,
+        double jitter,
+        boolean comparesLogs) {
 
-    public static DutyProfile of(AgentRole role, Settings settings, Discovery discovery, String instanceId) {
+    public static DutyProfile of(AgentRole role, Settings settings, Discovery discovery, Optional<String> instanceId) {
         Set<Duty> duties = EnumSet.noneOf(Duty.class);
         for (ApiFeature feature : ApiFeature.of(role, settings)) {
             switch (feature) {

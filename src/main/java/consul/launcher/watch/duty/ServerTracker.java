@@ -114,7 +114,7 @@ final class ServerTracker {
     }
 
     private boolean learnsInstances() {
-        return profile.has(Duty.QUORUM) && !profile.instanceId().isEmpty();
+        return profile.has(Duty.QUORUM) && profile.instanceId().isPresent();
     }
 
     private Map<String, String> instancesOf(Set<Member> members, AgentObservation seen) {

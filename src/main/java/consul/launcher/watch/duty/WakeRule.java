@@ -145,7 +145,7 @@ public record WakeRule(DutyProfile agent, AgentState agentState) {
     /// With a leader, the operator must record the servers' instances while those servers are alive, and close the
     /// report of a past outage.
     private Optional<Need> survey() {
-        boolean isOnEc2 = !agent.instanceId().isEmpty();
+        boolean isOnEc2 = agent.instanceId().isPresent();
         return when(isOnEc2 || agentState.hasReport(), Cause.SERVERS_CHANGED, lastChange());
     }
 

@@ -24,12 +24,13 @@ final class MessageCodecTest {
         return List.of(
                 new Message.Assignment(
                         Map.of("A", "ä \"b\"", "EMPTY", ""),
-                        "i-1",
-                        "eu-west-1",
-                        "id",
+                        Optional.of("i-1"),
+                        Optional.of("eu-west-1"),
+                        Optional.of("id"),
                         new Message.ServerSetup(8300, true, true),
                         time),
-                new Message.Assignment(Map.of(), "", "", "", Message.ServerSetup.NONE, time),
+                new Message.Assignment(
+                        Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), Message.ServerSetup.NONE, time),
                 new Message.FaultFound("topic", "fault", "it fails", /* isTimeout= */ true),
                 new Message.FaultGone("topic", "it works"),
                 new Message.Call(Duty.QUORUM, need, 3, Optional.of(time), notes),
@@ -38,8 +39,10 @@ final class MessageCodecTest {
                 new Message.Reply(Duty.SNAPSHOT, new Next.Done(), notes),
                 new Message.Reply(Duty.SNAPSHOT, new Next.Retry(), notes),
                 new Message.StopConsul(),
-                new Message.StartConsul("abc"),
-                new Message.Receipt(""),
+                new Message.StartAsBefore(),
+                new Message.StartWithPlan("abc"),
+                new Message.RequestServed(),
+                new Message.RequestFailed("why"),
                 new Message.Heartbeat());
     }
 
@@ -59,7 +62,7 @@ final class MessageCodecTest {
                 "Error occurred during initialization of VM",
                 "[]",
                 "{'type':'Other'}",
-                "{'type':'StartConsul'}",
+                "{'type':'StartWithPlan'}",
                 "{'type':'Reply','duty':'OTHER','next':'done','notes':{}}",
                 "{'type':'Reply','duty':'QUORUM','next':'soon','notes':{}}",
                 "{'type':'Reply','duty':'QUORUM','next':'done'}"

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 final class RecoveryEvidenceTest {
 
     private final Outage it = new Outage();
-    private final RecoveryEvidence evidence =
-            new RecoveryEvidence(it.settings(), new ClusterObserver(instance("a"), it, it, it), it.files, it.log);
+    private final RecoveryEvidence evidence = new RecoveryEvidence(
+            it.settings(), new ClusterObserver(Optional.of(instance("a")), it, it, it), it.files, it.log);
 
     @Test
     void gathersWhatEveryServerSays() throws IOException {

@@ -40,7 +40,9 @@ final class FindServersTaskTest {
         Agents agents = new ConsulAgents(agent.open(), _ -> agent.open());
         Step step = DutyDriver.firstStep(Duty.FIND_SERVERS, new RecordedLog().log());
 
-        Next next = new FindServersTask(new ClusterObserver(agent.name, agents, ec2, InstantSource.system())).run(step);
+        Next next = new FindServersTask(
+                        new ClusterObserver(Optional.of(agent.name), agents, ec2, InstantSource.system()))
+                .run(step);
 
         assertEquals(new Next.Done(), next);
         assertEquals(List.of(), agent.asked, "Consul doesn't run yet");

@@ -50,7 +50,7 @@ final class FirstJoinTaskTest {
         ConsulClient agent = client.open();
         TaggedInstances ec2 = this::tagged;
         ClusterObserver observer =
-                new ClusterObserver(client.name, new ConsulAgents(agent, _ -> agent), ec2, () -> now);
+                new ClusterObserver(Optional.of(client.name), new ConsulAgents(agent, _ -> agent), ec2, () -> now);
         FirstJoinTask task = new FirstJoinTask(new ServerJoiner(observer, agent, _ -> agent), () -> chance);
         DutyProfile profile = DutyProfiles.of(AgentRole.CLIENT, Set.of(Duty.FIRST_JOIN), 0, client.name, chance);
         DutyDriver driver = new DutyDriver(profile, task, observer.agents(), () -> now, new RecordedLog().log());

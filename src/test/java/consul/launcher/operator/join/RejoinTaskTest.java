@@ -66,7 +66,8 @@ final class RejoinTaskTest {
 
     private RejoinTask task(double chance) {
         TaggedInstances ec2 = this::tagged;
-        ClusterObserver observer = new ClusterObserver(own.name, new ConsulAgents(agent, this::open), ec2, () -> now);
+        ClusterObserver observer =
+                new ClusterObserver(Optional.of(own.name), new ConsulAgents(agent, this::open), ec2, () -> now);
         return new RejoinTask(new ServerJoiner(observer, agent, this::open), () -> chance);
     }
 

@@ -124,7 +124,7 @@ public final class InProcessLauncher {
         this.tracker = new AgentStateTracker(profile, process.connect(Agents.class, agents), files, world, log);
         this.pause = new ConsulPause(process.connect(AgentControl.class, world), files, world, log);
         this.nodeId = new NodeIdMark(files, world.isNewNode());
-        String owner = world.defersBootstrap() ? instanceId : "";
+        Optional<String> owner = profile.instanceId().filter(_ -> world.defersBootstrap());
         this.bootstrap = new DeferredBootstrap(
                 world.defersBootstrap(),
                 /* mayRestore= */ world.snapshots().isPresent(),

@@ -221,7 +221,9 @@ public class Outage implements InProcessLauncher.World, Agents {
                 Settings.read(new Environment(variables)).with(Map.of("TAG_KEY", "Role", "TAG_VALUE", "consul"));
         var server = new Message.ServerSetup(8300, /* waitsForEarlierCluster= */ true, /* isSecondary= */ false);
         return BootstrapPolicy.Goal.of(
-                settings, new Message.Assignment(Map.of(), "i-1", "", "", server, Instant.EPOCH));
+                settings,
+                new Message.Assignment(
+                        Map.of(), Optional.of("i-1"), Optional.empty(), Optional.empty(), server, Instant.EPOCH));
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class Scene {
             Map.of(),
             Optional.of(new ObservationSpan(NOW.minus(Duration.ofHours(2)), NOW)),
             Optional.of(COMPLETE));
-    private String instanceId;
+    private Optional<String> instanceId;
     private Optional<AgentReport> self;
     private DataState data;
     private Optional<AwsFailure> failure = Optional.empty();
@@ -78,9 +78,9 @@ public final class Scene {
             gossip(letter, Member.Status.ALIVE);
             state(letter, State.RUNNING);
         }
-        instanceId = instance(own);
+        instanceId = Optional.of(instance(own));
         self = Optional.of(report(own, raft(5, 100)));
-        data = new DataState("/consul/data", Optional.of(instanceId), PeersFile.ABSENT);
+        data = new DataState("/consul/data", instanceId, PeersFile.ABSENT);
     }
 
     /// @param servers one letter each, the last is this server
@@ -280,7 +280,7 @@ public final class Scene {
     }
 
     Scene noInstance() {
-        instanceId = "";
+        instanceId = Optional.empty();
         return own(it -> it.withName(""));
     }
 

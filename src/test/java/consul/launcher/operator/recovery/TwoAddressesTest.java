@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,7 +125,7 @@ final class TwoAddressesTest {
                         "2001:db8::11", new ApiAnswer.Ok<>(isFirst ? leaderless : following));
             }
         };
-        var observer = new ClusterObserver(instance("a"), election, election, election);
+        var observer = new ClusterObserver(Optional.of(instance("a")), election, election, election);
 
         var facts = observer.poll(observer.askLocalAgent(), Set.of(), ClusterObserver.Limits.USUAL);
 

@@ -189,7 +189,7 @@ final class RestorePolicyTest {
         return new RecoveryFacts(
                 NOW,
                 new RecoverySettings(RecoveryMode.AUTO, Duration.ZERO, Duration.ZERO, Optional.empty()),
-                SELF.instance(),
+                Optional.of(SELF.instance()),
                 Optional.of(blankServer(SELF.instance())),
                 new DataState("/consul/data", Optional.empty(), PeersFile.ABSENT),
                 NOW,

@@ -45,6 +45,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -282,7 +283,7 @@ final class SnapshotRoundConsulIT {
             throw new AssertionError("EC2 is asked without a tag");
         };
         ClusterObserver observer =
-                new ClusterObserver("", new ConsulAgents(agent, agent::at), ec2, InstantSource.system());
+                new ClusterObserver(Optional.empty(), new ConsulAgents(agent, agent::at), ec2, InstantSource.system());
         return new SnapshotTask(settings(), agent, observer, new LauncherFiles(home), log.log()).run(step);
     }
 

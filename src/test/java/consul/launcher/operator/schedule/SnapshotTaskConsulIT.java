@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,8 @@ final class SnapshotTaskConsulIT {
         TaggedInstances ec2 = () -> {
             throw new AssertionError("EC2 is asked without a tag");
         };
-        ClusterObserver observer = new ClusterObserver("", new ConsulAgents(agent, agent::at), ec2, clock);
+        ClusterObserver observer =
+                new ClusterObserver(Optional.empty(), new ConsulAgents(agent, agent::at), ec2, clock);
         return new SnapshotTask(settings, agent, observer, new LauncherFiles(data), log.log());
     }
 

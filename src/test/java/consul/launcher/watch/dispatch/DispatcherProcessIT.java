@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +49,7 @@ final class DispatcherProcessIT {
             reply() { echo '{"type":"Reply","duty":"QUORUM","next":"done","notes":{}}'; }
             stop_consul() { echo '{"type":"StopConsul"}'; read -r receipt; }
             write_plan() { mkdir -p launcher; echo '[]' >launcher/peers.json; echo '[]' >raft/peers.json; }
-            start_with_plan() { echo '{"type":"StartConsul","plan":"abc"}'; read -r receipt; }
+            start_with_plan() { echo '{"type":"StartWithPlan","hash":"abc"}'; read -r receipt; }
             hang() { : >hanging; while echo '{"type":"Heartbeat"}'; do sleep 0.1 >/dev/null; done; }
             freeze() { kill -STOP $$; }
             read -r assignment
@@ -262,7 +263,13 @@ final class DispatcherProcessIT {
         return new OperatorCommand(
                 words,
                 Session.OWN,
-                new Message.Assignment(Map.of(), "", "", "", Message.ServerSetup.NONE, Instant.EPOCH));
+                new Message.Assignment(
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Message.ServerSetup.NONE,
+                        Instant.EPOCH));
     }
 
     private List<String> script(String steps) {

@@ -150,8 +150,8 @@ enum Weakness {
                                 it.ec2().at().plus(DeathProof.SPACING),
                                 it.ec2().byId(),
                                 it.ec2().tagged()),
-                        it.instanceId());
-            case ANY_DISK -> data = new DataState(data.path(), Optional.of(it.instanceId()), data.peersFile());
+                        it.instanceId().orElseThrow());
+            case ANY_DISK -> data = new DataState(data.path(), it.instanceId(), data.peersFile());
             case ANY_PEERS_JSON -> data = new DataState(data.path(), data.owner(), PeersFile.ABSENT);
             default -> {}
         }
@@ -189,7 +189,7 @@ enum Weakness {
         }
         it.members().forEach(member -> silent.add(member.name()));
         it.ledger().names().values().forEach(silent::addAll);
-        silent.remove(it.instanceId());
+        it.instanceId().ifPresent(silent::remove);
         silent.removeAll(it.ledger().proofs().keySet());
         answers.forEach(answer -> silent.remove(answer.name()));
         silent.forEach(name ->
