@@ -41,7 +41,7 @@ final class HealthLoop {
     private final WatchedAgent agent;
     private final ClientRestarts restarts;
     private final BooleanSupplier isEnding;
-    private final OutageEvidence outage;
+    private final QuorumLossTracker quorumLoss;
     private final ConditionProbe probe;
     private final RaftLogStallPoll stall;
     private final Log log;
@@ -57,14 +57,14 @@ final class HealthLoop {
         this.agent = agent;
         this.restarts = restarts;
         this.isEnding = isEnding;
-        this.outage = new OutageEvidence(agent.files(), agent.controls().serverSearch(), agent.clock(), log);
+        this.quorumLoss = new QuorumLossTracker(agent.files(), agent.controls().serverSearch(), agent.clock(), log);
         boolean searchesByTag = agent.profile().has(Duty.REJOIN);
         this.probe = new ConditionProbe(
                 agent.profile().role(),
                 agent.client(),
                 () -> PendingRestore.read(agent.files(), Instant.now()),
                 agent.reporting().certificates(),
-                searchesByTag ? outage::runningHosts : List::of);
+                searchesByTag ? quorumLoss::runningHosts : List::of);
         var stallProbe = new RaftLogStallProbe(agent.client(), agent.files().data());
         this.stall = new RaftLogStallPoll(
                 stallProbe, this::hasDiskStalledSince, agent.clock().instant(), log);
@@ -122,7 +122,7 @@ final class HealthLoop {
         AgentCondition condition = probe.find(readiness.latest(), health);
         Instant now = agent.clock().instant();
         health = health.after(condition, now);
-        outage.record(health);
+        quorumLoss.record(health);
         if (condition == AgentCondition.CUT_OFF || health.isLockedOutBeforeFirstPass(now)) {
             failures.warn(health.problem());
         } else if (condition == AgentCondition.EXPIRED) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What `plan` and `doctor` make of set-ups that were written for the official script or 0.11.0.
+/// What `plan` and `doctor` make of set-ups that were written for the official script or 0.12.0.
 final class DropInPlanTest {
     private static final String ECS = "ECS_CONTAINER_METADATA_URI_V4=http://127.0.0.1:1";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The promise that what starts with the official script or 0.11.0 starts with the launcher: each set-up
+/// The promise that what starts with the official script or 0.12.0 starts with the launcher: each set-up
 /// takes a write without a person. [DropInSetup] explains the columns.
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Settings that 0.11.0 takes, and output that programs rely on.
+/// Settings that 0.12.0 takes, and output that programs rely on.
 final class ReleasedSettingsProcessIT extends WithScenario {
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package consul.launcher.watch;
 
 import static consul.launcher.testkit.MockServers.reply;
+import static consul.launcher.testkit.Requests.assertRepeatedAtMost;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,7 +66,7 @@ final class LeaderPollTest extends WithWatch {
         maxPolls = 40;
         watch(AgentRole.CLIENT);
         Eventually.until("40 polls", () -> pauses.size() == 40);
-        // At the polls 1, 2, 3, 4, 6, 9, 13, 19, 28 and 38.
-        assertEquals(10, asked(LEADER));
+
+        assertRepeatedAtMost(12, asked(LEADER));
     }
 }

@@ -1,8 +1,12 @@
 package consul.launcher.common.log;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import consul.launcher.common.json.Json;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -57,10 +61,19 @@ final class LogOutput {
         return DateTimeFormatter.ofPattern(JSON_TIME).format(Instant.now().atOffset(ZoneOffset.UTC));
     }
 
-    /// Builds no tree, since that would load Jackson's serializers before Consul starts.
+    /// Uses a generator, since a tree would load Jackson's serializers before Consul starts.
     private static String asJson(Level level, String message) {
-        String escaped = new String(JsonStringEncoder.getInstance().quoteAsString(message));
-        return "{\"@level\":\"%s\",\"@message\":\"%s\",\"@module\":\"%s\",\"@timestamp\":\"%s\"}"
-                .formatted(level.name().toLowerCase(Locale.ROOT), escaped, MODULE, now());
+        StringWriter line = new StringWriter();
+        try (JsonGenerator object = new JsonFactory().createGenerator(line)) {
+            object.writeStartObject();
+            object.writeStringField("@level", level.name().toLowerCase(Locale.ROOT));
+            object.writeStringField("@message", message);
+            object.writeStringField("@module", MODULE);
+            object.writeStringField("@timestamp", now());
+            object.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return line.toString();
     }
 }

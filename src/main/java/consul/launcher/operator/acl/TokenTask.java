@@ -94,7 +94,10 @@ public final class TokenTask implements Task {
                 .filter(entry -> entry.name().equalsIgnoreCase(token.policyName()))
                 .findFirst();
         boolean exists = value(acl.unknown(List.of(token.variable()))).isEmpty();
-        if (policy.isPresent() ? isOutdated(policy.get(), token) : !exists) {
+        // A token that exists may use another policy, so it gets none of ours.
+        boolean lacksPolicy = policy.isEmpty() && !exists;
+        boolean hasOutdatedPolicy = policy.isPresent() && isOutdated(policy.get(), token);
+        if (lacksPolicy || hasOutdatedPolicy) {
             writeRules(policy, token);
         }
         if (!exists) {

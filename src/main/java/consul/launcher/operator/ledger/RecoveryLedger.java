@@ -157,7 +157,7 @@ public record RecoveryLedger(
 
     /// Whether EC2 could prove this server dead.
     public boolean knowsInstance(String raftId) {
-        return InstanceNames.areInstances(namesOf(raftId));
+        return InstancesByRaftId.areInstances(namesOf(raftId));
     }
 
     /// Whether EC2 has reported the instance as terminated, once or twice.

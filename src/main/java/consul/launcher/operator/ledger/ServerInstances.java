@@ -50,7 +50,7 @@ public final class ServerInstances {
             List<Member> members,
             List<AgentReport> reports,
             Function<Member, Optional<String>> catalog) {
-        InstanceNames names = new InstanceNames(ledger);
+        InstancesByRaftId names = new InstancesByRaftId(ledger);
         AnswerIndex answers = new AnswerIndex(reports);
         for (Member member : members) {
             String raftId = member.id().orElse("");
@@ -61,7 +61,7 @@ public final class ServerInstances {
                     names.add(raftId, new Whereabouts.Moved(member.name(), member.address()));
                     confirmed = false;
                 }
-                if (!confirmed || !InstanceNames.areInstances(names.of(raftId))) {
+                if (!confirmed || !InstancesByRaftId.areInstances(names.of(raftId))) {
                     lookUp(member, names, catalog);
                 }
             }
@@ -72,7 +72,7 @@ public final class ServerInstances {
     }
 
     /// Learns the instance of a server that doesn't answer from the catalog, or else from its node name.
-    private void lookUp(Member member, InstanceNames names, Function<Member, Optional<String>> catalog) {
+    private void lookUp(Member member, InstancesByRaftId names, Function<Member, Optional<String>> catalog) {
         String raftId = member.id().orElse("");
         Optional<String> registered = catalog.apply(member);
         if (registered.isPresent()) {
@@ -121,7 +121,7 @@ public final class ServerInstances {
     /// knows no instance of that name. Such a name could never be proven dead, and would block every recovery.
     public static RecoveryLedger forgetMereNames(
             RecoveryLedger ledger, List<Member> members, List<AgentReport> reports, Instances listed) {
-        InstanceNames names = new InstanceNames(ledger);
+        InstancesByRaftId names = new InstancesByRaftId(ledger);
         AnswerIndex answers = new AnswerIndex(reports);
         for (Member member : members) {
             String name = member.name();

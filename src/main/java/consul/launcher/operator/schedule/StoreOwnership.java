@@ -65,7 +65,7 @@ public record StoreOwnership(
         if (owner.isPresent() && owner.get().continuesIn(servers)) {
             keepId(owner.get().marker().id());
         } else if (owner.isPresent()) {
-            succeed(owner.get(), servers, stored);
+            takeOverFrom(owner.get(), servers, stored);
         } else if (!stored.isEmpty()) {
             holdUnlessOwn();
         }
@@ -154,22 +154,23 @@ public record StoreOwnership(
 
     /// Throws unless the owner is gone, and this cluster has its state.
     ///
-    /// A cluster that has the state of an owner that may live adds the time of the newest snapshot to its id.
-    /// Once the owner takes another snapshot, that id no longer fits. So a staging cluster that has run beside
-    /// production doesn't take the store when production is lost.
-    private void succeed(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored)
+    /// A cluster that was restored from the owner's snapshot has the owner's id. While the owner may still run,
+    /// that cluster changes its id to `OWNER@TIME`, with the time of the store's newest snapshot. It can take the
+    /// store only as long as that snapshot is the newest. So a staging cluster that has run beside production
+    /// doesn't take the store when production is lost.
+    private void takeOverFrom(StoreOwner owner, List<StoreOwner.Server> servers, List<StoredSnapshot> stored)
             throws SnapshotException {
         String id = ids().read(StateClient.CLUSTER_ID).orElse("");
         String ownersId = owner.marker().id();
-        String heirsId = ownersId + "@" + newestTime(stored);
-        // An owner that got the store by hand has an heir's id, which the earlier snapshots lack.
+        String candidateId = ownersId + "@" + newestTime(stored);
+        // An owner that got the store by hand has kept its `@TIME`, which the earlier snapshots lack.
         boolean hasOwnersId = id.equals(ownersId) || ownersId.startsWith(id + "@");
-        if (!hasOwnersId && !id.equals(heirsId)) {
+        if (!hasOwnersId && !id.equals(candidateId)) {
             throw refusal(owner, RestoreObstacle.RESTORE_LATEST + "; or " + handOver());
         }
         if (!isGone(owner, servers, stored)) {
             if (hasOwnersId) {
-                ids().write(StateClient.CLUSTER_ID, heirsId);
+                ids().write(StateClient.CLUSTER_ID, candidateId);
             }
             throw refusal(owner, "which can't be proven here, " + handOver());
         }

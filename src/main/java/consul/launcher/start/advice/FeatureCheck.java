@@ -26,11 +26,16 @@ public record FeatureCheck(Settings settings, ConfiguredAgent agent, Diagnostics
         problems.addAll(settings.problems(Part.SNAPSHOT));
         if (agent.isServer() || settings.agent().tag().isPresent()) {
             problems.addAll(settings.problems(Part.EC2_API));
-            settings.problems(Part.PROXY).forEach(it -> diagnostics.warn(it.line() + "; Consul may still use it"));
+            settings.problems(Part.PROXY).forEach(this::warnOfProxy);
         }
         problems.addAll(settings.problems(Part.CONSUL_API));
         problems.addAll(settings.consulApi().tokenFileProblems());
         problems.forEach(this::report);
+    }
+
+    /// A proxy that the launcher can't use is no fault, since its requests then go without a proxy.
+    private void warnOfProxy(Problem problem) {
+        diagnostics.warn(problem.line() + "; Consul may still use it");
     }
 
     /// An invalid value is a fault if this agent is meant to have the feature. Otherwise it is only a warning, because

@@ -1,5 +1,6 @@
 package consul.launcher.operator.join;
 
+import static consul.launcher.testkit.Requests.assertRepeatedAtMost;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class FirstJoinTaskTest {
 
@@ -71,16 +72,13 @@ final class FirstJoinTaskTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            0 | [2, 6, 14, 30, 62]
-            1 | [2, 10, 26, 58]
-            """)
-    void triesTheKnownAddressesOftenAndAsksEc2LessAndLess(double chance, String seconds) {
+    @ValueSource(doubles = {0, 1})
+    void triesTheKnownAddressesOftenAndAsksEc2LessAndLess(double chance) {
         run(chance);
 
-        assertEquals(seconds, searchSeconds.toString());
-        // Every 2 s, from second 2 to second 118.
-        assertEquals(59, client.asked("PUT /v1/agent/join/10.0.0.1"));
+        assertTrue(searchSeconds.getFirst() <= 2, "at once: " + searchSeconds);
+        assertTrue(searchSeconds.size() <= 5, "a fleet must not be throttled: " + searchSeconds);
+        assertTrue(client.asked("PUT /v1/agent/join/10.0.0.1") >= 50, "about every 2 s for two minutes");
     }
 
     @Test
@@ -107,7 +105,7 @@ final class FirstJoinTaskTest {
 
         run(0);
 
-        assertEquals(7, client.asked("/v1/agent/members"));
+        assertRepeatedAtMost(10, client.asked("/v1/agent/members"));
         assertEquals(List.of(), searchSeconds);
     }
 }

@@ -109,7 +109,7 @@ class RecoveryLedgerTest {
 
     @Test
     void learnsEveryNameOfARaftId() {
-        InstanceNames names = new InstanceNames(RecoveryLedger.EMPTY);
+        InstancesByRaftId names = new InstancesByRaftId(RecoveryLedger.EMPTY);
         names.add("id-a", Whereabouts.of("i-0000000a"));
         names.add("id-a", Whereabouts.of("i-0000000d"));
         names.add("", Whereabouts.of("x"));

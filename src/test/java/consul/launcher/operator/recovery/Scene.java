@@ -21,7 +21,7 @@ import consul.launcher.operator.cluster.Refusal;
 import consul.launcher.operator.evidence.RecoveryFacts;
 import consul.launcher.operator.evidence.RecoveryFacts.LeaderSeen;
 import consul.launcher.operator.ledger.DeathProof;
-import consul.launcher.operator.ledger.InstanceNames;
+import consul.launcher.operator.ledger.InstancesByRaftId;
 import consul.launcher.operator.ledger.RecoveryLedger;
 import consul.launcher.operator.ledger.RecoveryLedger.ObservationSpan;
 import consul.launcher.operator.ledger.Whereabouts;
@@ -208,7 +208,7 @@ public final class Scene {
 
     Scene member(String letter, Member member) {
         members.put(letter, member);
-        InstanceNames names = new InstanceNames(ledger);
+        InstancesByRaftId names = new InstancesByRaftId(ledger);
         names.add(member.id().orElseThrow(), Whereabouts.of(member.name()));
         ledger = names.putInto(ledger);
         return this;
@@ -226,7 +226,7 @@ public final class Scene {
 
     /// A server that gossip has shown alive after its instance was terminated.
     Scene mayHaveMoved(String letter) {
-        var names = new InstanceNames(ledger);
+        var names = new InstancesByRaftId(ledger);
         names.add(id(letter), new Whereabouts.Moved(instance(letter), Member.host(address(letter))));
         ledger = names.putInto(ledger);
         return this;

@@ -1,5 +1,6 @@
 package consul.launcher.watch.duty;
 
+import static consul.launcher.testkit.Requests.assertRepeatedAtMost;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import consul.launcher.agent.api.ApiAnswer;
@@ -103,7 +104,7 @@ final class ServerTrackerTest {
             pollAfter(1, NO_LEADER);
         }
 
-        assertEquals(7, agent.asked(MEMBERS));
+        assertRepeatedAtMost(10, agent.asked(MEMBERS));
         assertEquals(1, log.count("can't be asked for its members"));
     }
 

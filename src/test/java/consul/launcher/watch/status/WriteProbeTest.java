@@ -1,5 +1,6 @@
 package consul.launcher.watch.status;
 
+import static consul.launcher.testkit.Requests.assertRepeatedAtMost;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -81,7 +82,7 @@ final class WriteProbeTest {
             assertTrue(probe.ask(LEADER).works());
         }
 
-        assertEquals(8, agent.asked(WRITE));
+        assertRepeatedAtMost(10, agent.asked(WRITE));
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class OutageEvidenceTest {
+final class QuorumLossTrackerTest {
 
     private static final List<String> ALL = List.of("10.0.0.1", "10.0.0.2", "10.0.0.3");
 
@@ -43,7 +43,7 @@ final class OutageEvidenceTest {
 
     @Test
     void followsEc2AfterAPauseAndKeepsItsAnswerThroughAFailedSearch() {
-        OutageEvidence task = newTask();
+        QuorumLossTracker task = newTask();
         assertEquals(ALL, task.runningHosts());
 
         ec2Fails = true;
@@ -57,8 +57,8 @@ final class OutageEvidenceTest {
         assertEquals(listed, task.runningHosts());
     }
 
-    private OutageEvidence newTask() {
-        return new OutageEvidence(
+    private QuorumLossTracker newTask() {
+        return new QuorumLossTracker(
                 new LauncherFiles(data),
                 () -> ec2Fails
                         ? new ServerSearch.Unanswered(List.of())

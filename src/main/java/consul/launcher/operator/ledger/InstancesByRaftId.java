@@ -7,16 +7,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// A changeable copy of the ledger's [RecoveryLedger#names], so that a round of changes copies them only once.
-public final class InstanceNames {
+/// For each server's raft id, the EC2 instances that it has run on, as [Whereabouts#entry] texts. Where an instance
+/// isn't known, the entry has the server's node name or address instead.
+///
+/// This is a changeable copy of [RecoveryLedger#names], so that a round of changes copies them only once.
+public final class InstancesByRaftId {
 
     private final Map<String, Set<String>> byRaftId = new HashMap<>();
 
-    public InstanceNames(RecoveryLedger ledger) {
+    public InstancesByRaftId(RecoveryLedger ledger) {
         ledger.names().forEach((raftId, names) -> byRaftId.put(raftId, new HashSet<>(names)));
     }
 
-    /// Whether EC2 could prove a server with these names dead.
+    /// Whether all entries are instance ids, so that EC2 could prove the server dead.
     static boolean areInstances(Set<String> names) {
         return !names.isEmpty() && names.stream().allMatch(InstanceId::isOne);
     }
@@ -25,6 +28,7 @@ public final class InstanceNames {
         return byRaftId.getOrDefault(raftId, Set.of());
     }
 
+    /// Adds a place, and keeps the server's earlier ones.
     public void add(String raftId, Whereabouts place) {
         if (!raftId.isEmpty() && !place.entry().isEmpty()) {
             byRaftId.computeIfAbsent(raftId, _ -> new HashSet<>()).add(place.entry());

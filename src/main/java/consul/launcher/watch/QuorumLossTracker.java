@@ -13,10 +13,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Distinguishes a survivor of an outage from a new task that the network cuts off. Neither reaches the other voters.
-/// The server is a survivor if an earlier task with the same data directory saw the loss of the quorum, or if EC2
-/// doesn't report the voters' instances as running.
-final class OutageEvidence {
+/// Tells the health check why a new task reaches too few voters: the quorum is lost, or the network cuts this task off.
+/// A survivor of a lost quorum must pass the check, so that ECS keeps it. A task that is cut off must fail, so that the
+/// deployment stops.
+///
+/// The quorum counts as lost if an earlier task has recorded that in the data directory, or if EC2 doesn't list the
+/// other voters' instances as running.
+final class QuorumLossTracker {
 
     /// Each search starts an operator.
     private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(30);
@@ -26,21 +29,22 @@ final class OutageEvidence {
     private final InstantSource clock;
     private final Log log;
 
-    private boolean isMarked;
+    private boolean isLossRecorded;
     private List<String> running = List.of();
     private Instant nextSearch = Instant.MIN;
 
-    OutageEvidence(LauncherFiles files, Supplier<ServerSearch> search, InstantSource clock, Log log) {
+    QuorumLossTracker(LauncherFiles files, Supplier<ServerSearch> search, InstantSource clock, Log log) {
         this.mark = MarkFile.quorumLost(files);
         this.search = search;
         this.clock = clock;
         this.log = log.withoutRepetitions();
-        this.isMarked = mark.exists();
+        this.isLossRecorded = mark.exists();
     }
 
-    /// See [consul.launcher.watch.health.ConditionProbe].
+    /// The addresses of the tagged instances that run, whose silence shows a cut of the network. There are none after a
+    /// recorded loss of the quorum, since an instance may run and hang.
     List<String> runningHosts() {
-        if (isMarked) {
+        if (isLossRecorded) {
             return List.of();
         }
         if (!clock.instant().isBefore(nextSearch)) {
@@ -66,12 +70,12 @@ final class OutageEvidence {
         AgentCondition condition = health.condition().state();
         boolean hasLeader = condition == AgentCondition.WORKING || condition == AgentCondition.VOTE_UNKNOWN;
         try {
-            if (!isMarked && health.admitted() && condition == AgentCondition.SURVIVING) {
+            if (!isLossRecorded && health.admitted() && condition == AgentCondition.SURVIVING) {
                 mark.write();
-                isMarked = true;
-            } else if (isMarked && hasLeader) {
+                isLossRecorded = true;
+            } else if (isLossRecorded && hasLeader) {
                 mark.delete();
-                isMarked = false;
+                isLossRecorded = false;
             }
         } catch (IOException e) {
             log.warn("can't record for the next task whether the quorum is lost: " + e.getMessage());
