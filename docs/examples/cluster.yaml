@@ -5,7 +5,7 @@
 # Once the stack is created, deploy it again with CircuitBreaker=on.
 # With ACLs and TLS also: Acl=deny Tls=all TlsCaSecret=… TlsServerSecret=…
 # For a newer Consul follow docs/upgrade.md: a failed update is rolled back, which puts the older one onto the newer one's data.
-# Before you update a stack of 0.11.0 to this template, take the steps in docs/upgrade.md#from-0110.
+# Before you update a stack to this template, take the steps in docs/upgrade.md#upgrading-the-launcher.
 # An update replaces no instance: see docs/deploying.md#replacing-the-servers-instances.
 AWSTemplateFormatVersion: "2010-09-09"
 Description: Consul servers on ECS, started by consul-launcher

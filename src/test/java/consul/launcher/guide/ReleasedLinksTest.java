@@ -52,9 +52,11 @@ final class ReleasedLinksTest {
                 "troubleshooting.md#another-cluster",
                 "troubleshooting.md#damaged-data",
                 "troubleshooting.md#data-that-ends-with-the-container",
+                "troubleshooting.md#no-cluster-leader",
                 "troubleshooting.md#several-servers-in-bootstrap-mode",
                 "troubleshooting.md#two-raft-logs",
                 "upgrade.md#from-0110",
+                "upgrade.md#upgrading-the-launcher",
                 "upgrade.md#with-cloudformation"
             })
     void exists(String link) {
@@ -66,7 +68,8 @@ final class ReleasedLinksTest {
         "recovery.md, runbook.md#no-leader",
         "reference.md, limits.md#small-memory",
         "runbook.md, troubleshooting.md#another-cluster",
-        "tls.md, acl.md#tls"
+        "tls.md, acl.md#tls",
+        "upgrade.md, ../CHANGELOG.md#upgrading-from-0110"
     })
     void leadsToATopicThatIsOnAnotherPage(String named, String topic) {
         assertTrue(Links.of(Path.of("docs", named)).anyMatch(topic::equals));
