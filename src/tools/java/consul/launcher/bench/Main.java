@@ -2,16 +2,25 @@ package consul.launcher.bench;
 
 import static consul.launcher.testkit.Unchecked.io;
 
+import consul.launcher.testkit.Command;
 import consul.launcher.testkit.RealConsul;
+import consul.launcher.testkit.Unchecked;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// The program behind `bin/bench`: `Main LAUNCHER CONSUL ROOT DIRECTORY [--all | PART…] [--rounds N] [--idle
 /// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md, if it has one.
@@ -24,6 +33,12 @@ public final class Main {
 
     /// The image that `bin/bench` builds.
     private static final String IMAGE = "consul-launcher-bench";
+
+    /// The layers that `bin/image` adds to the Consul image, lowest first.
+    private static final List<String> ADDED_LAYERS =
+            List.of("Java runtime", "libraries", "launcher", "SBOM", "licences", "docs", "commands", "AOT caches");
+
+    private static final Duration LONGEST_SAVE = Duration.ofMinutes(5);
 
     /// Each round of `join` takes two minutes.
     private static final int MAX_JOIN_ROUNDS = 5;
@@ -70,7 +85,7 @@ public final class Main {
                 case "drill" -> new Drills(Path.of(args[2]), consul).measure();
                 case "fleet" -> new Fleet(launcher, consul, directory).measure();
                 case "state" -> new LargeState(launcher, consul, directory).measure();
-                default -> "What the layers weigh in a registry:\n\n```\n" + System.getenv("BENCH_IMAGE") + "\n```\n";
+                default -> image(directory);
             };
             String section = "## `bin/bench " + part + "`\n\n" + text + "\n" + where() + "\n";
             System.out.println(section);
@@ -90,6 +105,71 @@ public final class Main {
                 small.measure(),
                 new SlowDisk(instances).measure(),
                 new SmallServers(instances).measure());
+    }
+
+    private static String image(Path directory) throws IOException {
+        List<Long> sizes = layerSizes(directory);
+        // The base has one layer more than the Consul image, which BuildKit doesn't leave among the engine's images.
+        int official = inspect(IMAGE + "-base").at("/RootFS/Layers").size() - 1;
+        String consulImage = inspect(IMAGE)
+                .requiredAt("/Config/Labels/org.opencontainers.image.base.name")
+                .asString();
+        List<Long> added = sizes.subList(official, sizes.size());
+
+        var rows = new StringBuilder(row(sizes.subList(0, official), consulImage));
+        for (int i = 0; i < added.size(); i++) {
+            rows.append(row(List.of(added.get(i)), i < ADDED_LAYERS.size() ? ADDED_LAYERS.get(i) : "more"));
+        }
+        rows.append(row(added, "added to " + consulImage));
+        return "What the layers weigh in a registry:\n\n```\n" + rows + "```\n";
+    }
+
+    private static String row(List<Long> sizes, String name) {
+        long bytes = sizes.stream().mapToLong(Long::longValue).sum();
+        return String.format(Locale.ROOT, "%10.1f MB  %s\n", bytes / 1e6, name);
+    }
+
+    private static JsonNode inspect(String image) {
+        String images = Containers.docker("image", "inspect", image).stdout();
+        return new ObjectMapper().readTree(images).required(0);
+    }
+
+    /// The bytes of each layer in a registry, lowest first.
+    private static List<Long> layerSizes(Path directory) throws IOException {
+        Path saved = Files.createTempDirectory(directory, "image");
+        Path archive = saved.resolve("image.tar");
+        // A name without a tag would save all images of that name.
+        Command.of("docker", "save", "--output", archive, IMAGE + ":latest")
+                .run(LONGEST_SAVE)
+                .exits(0);
+        Command.of("tar", "-x", "-f", archive, "-C", saved).run(LONGEST_SAVE).exits(0);
+        JsonNode manifest = new ObjectMapper().readTree(saved.resolve("manifest.json"));
+        List<Long> sizes = new ArrayList<>();
+        for (JsonNode layer : manifest.requiredAt("/0/Layers")) {
+            sizes.add(compressedSize(saved.resolve(layer.asString())));
+        }
+        Unchecked.delete(saved);
+        return sizes;
+    }
+
+    /// A push compresses a layer with gzip, unless the engine keeps it compressed.
+    private static long compressedSize(Path layer) throws IOException {
+        if (isGzip(layer)) {
+            return Files.size(layer);
+        }
+        Path compressed = layer.resolveSibling("compressed.gz");
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(compressed))) {
+            Files.copy(layer, out);
+        }
+        return Files.size(compressed);
+    }
+
+    private static boolean isGzip(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            int first = in.read();
+            int second = in.read();
+            return (second << 8 | first) == GZIPInputStream.GZIP_MAGIC;
+        }
     }
 
     /// A section as it stands on the page. Where a list of goals becomes empty, one blank line is left.
