@@ -101,7 +101,7 @@ record ValueWarnings(Environment environment) {
     }
 
     private static Optional<Typo> pemForPath(Variable<?> variable, String text) {
-        if (!variable.type().equals(ValueType.PATH) || !text.contains("-----BEGIN")) {
+        if (!text.contains("-----BEGIN") || !variable.type().equals(ValueType.PATH)) {
             return Optional.empty();
         }
         return Optional.of(new Typo("has PEM text, but takes a path", "put the text into a file, and give its path"));

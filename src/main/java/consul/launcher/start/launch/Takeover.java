@@ -20,8 +20,8 @@ import consul.launcher.start.plan.PassedServers;
 import consul.launcher.start.plan.VersionPrefetch;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class Takeover {
     private final LauncherContext context;
     private final Log changes;
     private final Map<Set<IdentityField>, IdentityLookup.Result> identities = new HashMap<>();
-    private final Set<Map.Entry<MetadataSettings, Set<IdentityField>>> asked = new HashSet<>();
+    private final List<Map.Entry<MetadataSettings, Set<IdentityField>>> failedLookups = new ArrayList<>();
 
     private @Nullable ConsulClient running;
     private @Nullable VersionPrefetch version;
@@ -83,11 +83,19 @@ final class Takeover {
     }
 
     private IdentityLookup.Result identity(MetadataSettings settings, Set<IdentityField> wanted) {
+        IdentityLookup.Result known = identities.get(wanted);
         // A pod asks again with more attempts, so a failure counts only under its own settings.
-        if (asked.add(Map.entry(settings, wanted)) && identities.get(wanted) instanceof IdentityLookup.NotFound) {
-            identities.remove(wanted);
+        boolean mayBeFound =
+                known instanceof IdentityLookup.NotFound && !failedLookups.contains(Map.entry(settings, wanted));
+        if (known != null && !mayBeFound) {
+            return known;
         }
-        return identities.computeIfAbsent(wanted, _ -> context.metadata().find(settings, wanted));
+        IdentityLookup.Result result = context.metadata().find(settings, wanted);
+        identities.put(wanted, result);
+        if (result instanceof IdentityLookup.NotFound) {
+            failedLookups.add(Map.entry(settings, wanted));
+        }
+        return result;
     }
 
     /// The status of each check by its id; none unless the previous client has reported them a moment ago.

@@ -17,12 +17,14 @@ import java.util.Optional;
 /// The facts about an agent that are fixed at its start, and that its protections depend on.
 ///
 /// @param variables the settings as the user gave them
+/// @param settings the same, plus those that Consul's configuration implies, such as the tag in `-retry-join`
 /// @param configuration all configuration that Consul reads, including what the launcher generates; empty if there is
 ///     no process to read it from
 /// @param hasKeyring whether the data directory has gossip keys, which Consul uses without any setting
 /// @param operatorObstacle why the supervising launcher starts no operator beside Consul; empty if it may start one
 public record ProtectionSetup(
         Settings variables,
+        Settings settings,
         AgentRole role,
         Start start,
         Optional<ExplicitSettings> configuration,
@@ -44,6 +46,25 @@ public record ProtectionSetup(
         }
     }
 
+    public ProtectionSetup(
+            Settings variables,
+            AgentRole role,
+            Start start,
+            Optional<ExplicitSettings> configuration,
+            Discovery discovery,
+            boolean hasKeyring,
+            Optional<String> operatorObstacle) {
+        this(
+                variables,
+                variables.with(discovery.implied()),
+                role,
+                start,
+                configuration,
+                discovery,
+                hasKeyring,
+                operatorObstacle);
+    }
+
     public static ProtectionSetup of(
             Settings variables,
             Start start,
@@ -63,17 +84,12 @@ public record ProtectionSetup(
     }
 
     public ProtectionSetup withOperatorObstacle(Optional<String> obstacle) {
-        return new ProtectionSetup(variables, role, start, configuration, discovery, hasKeyring, obstacle);
+        return new ProtectionSetup(variables, settings, role, start, configuration, discovery, hasKeyring, obstacle);
     }
 
     public CertificateExpiry certificates() {
         return new CertificateExpiry(
                 variables.environment(), configuration.orElseGet(() -> ExplicitSettings.of(List.of())));
-    }
-
-    /// The settings, plus those that Consul's configuration implies, such as the tag in `-retry-join`.
-    public Settings settings() {
-        return variables.with(discovery.implied());
     }
 
     /// Whether `CONSUL_SNAPSHOT_URL` is set, even to an invalid value.
