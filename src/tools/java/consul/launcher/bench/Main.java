@@ -2,6 +2,8 @@ package consul.launcher.bench;
 
 import static consul.launcher.testkit.Unchecked.io;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import consul.launcher.testkit.Command;
 import consul.launcher.testkit.RealConsul;
 import consul.launcher.testkit.Unchecked;
@@ -13,23 +15,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 
 /// The program behind `bin/bench`: `Main LAUNCHER CONSUL ROOT DIRECTORY [--all | PART…] [--rounds N] [--idle
-/// SECONDS]`. Each part that is measured replaces its section of docs/internals/benchmarks.md, if it has one.
+/// SECONDS] [--beside REVISION LAUNCHER]…`. Each part that is measured replaces its section of
+/// docs/internals/benchmarks.md, if it has one.
 /// Every goal is printed, and the page gets only the missed ones.
 /// The README then gets the figures of docs/internals/figures.md.
 public final class Main {
 
     private static final List<String> PARTS =
             List.of("start", "memory", "limits", "scale", "image", "join", "drill", "fleet", "state");
+
+    /// The parts that need `--beside`.
+    private static final List<String> COMPARISONS = List.of("starts", "commands");
 
     /// The image that `bin/bench` builds.
     private static final String IMAGE = "consul-launcher-bench";
@@ -50,6 +56,7 @@ public final class Main {
         RealConsul consul = new RealConsul(Path.of(args[1]));
         Path directory = Path.of(args[3]);
         List<String> parts = new ArrayList<>();
+        Map<String, Path> others = new LinkedHashMap<>();
         int rounds = 25;
         Duration idle = Duration.ofMinutes(10);
         for (int i = 4; i < args.length; i++) {
@@ -57,11 +64,12 @@ public final class Main {
                 case "--all" -> parts.addAll(PARTS);
                 case "--rounds" -> rounds = Integer.parseInt(args[++i]);
                 case "--idle" -> idle = Duration.ofSeconds(Long.parseLong(args[++i]));
+                case "--beside" -> others.put(args[++i], Path.of(args[++i]));
                 default -> parts.add(args[i]);
             }
         }
-        if (parts.isEmpty() || !PARTS.containsAll(parts)) {
-            System.err.println("usage: bin/bench --all | PART… [--rounds N] [--idle SECONDS]");
+        if (parts.isEmpty() || !(others.isEmpty() ? PARTS : COMPARISONS).containsAll(parts)) {
+            System.err.println("usage: bin/bench --all | PART… [--rounds N] [--idle SECONDS] [--beside REVISION]…");
             System.err.println("  start    from the launcher's start to Consul's, in turns with the script; a minute");
             System.err.println("  memory   what stays of a launcher while Consul runs; a quarter of 90 minutes");
             System.err.println(
@@ -72,6 +80,9 @@ public final class Main {
             System.err.println("  drill    writes during a move, a deployment and a recovery; five minutes");
             System.err.println("  fleet    EC2 requests of clients that find no server; four minutes");
             System.err.println("  state    snapshot, restore, catch-up and recovery with 60 and 600 MB; ten minutes");
+            System.err.println("with --beside, in turns with those releases or commits:");
+            System.err.println("  starts   each way of starting; three minutes");
+            System.err.println("  commands each command, with many services and keys; a quarter of an hour");
             System.exit(64);
         }
         Path document = Path.of(args[2], "docs/internals/benchmarks.md");
@@ -85,6 +96,8 @@ public final class Main {
                 case "drill" -> new Drills(Path.of(args[2]), consul).measure();
                 case "fleet" -> new Fleet(launcher, consul, directory).measure();
                 case "state" -> new LargeState(launcher, consul, directory).measure();
+                case "starts" -> new Starts(launcher, consul, directory).measureBeside(others, rounds);
+                case "commands" -> commands(new CommandTimes(launcher, consul, directory, rounds), others);
                 default -> image(directory);
             };
             String section = "## `bin/bench " + part + "`\n\n" + text + "\n" + where() + "\n";
@@ -107,13 +120,21 @@ public final class Main {
                 new SmallServers(instances).measure());
     }
 
+    private static String commands(CommandTimes times, Map<String, Path> others) throws IOException {
+        List<String> tables = new ArrayList<>();
+        for (Map.Entry<String, Path> other : others.entrySet()) {
+            tables.add(times.measureBeside(other.getKey(), other.getValue()));
+        }
+        return String.join("\n", tables);
+    }
+
     private static String image(Path directory) throws IOException {
         List<Long> sizes = layerSizes(directory);
         // The base has one layer more than the Consul image, which BuildKit doesn't leave among the engine's images.
         int official = inspect(IMAGE + "-base").at("/RootFS/Layers").size() - 1;
         String consulImage = inspect(IMAGE)
                 .requiredAt("/Config/Labels/org.opencontainers.image.base.name")
-                .asString();
+                .asText();
         List<Long> added = sizes.subList(official, sizes.size());
 
         var rows = new StringBuilder(row(sizes.subList(0, official), consulImage));
@@ -129,7 +150,7 @@ public final class Main {
         return String.format(Locale.ROOT, "%10.1f MB  %s\n", bytes / 1e6, name);
     }
 
-    private static JsonNode inspect(String image) {
+    private static JsonNode inspect(String image) throws IOException {
         String images = Containers.docker("image", "inspect", image).stdout();
         return new ObjectMapper().readTree(images).required(0);
     }
@@ -143,10 +164,11 @@ public final class Main {
                 .run(LONGEST_SAVE)
                 .exits(0);
         Command.of("tar", "-x", "-f", archive, "-C", saved).run(LONGEST_SAVE).exits(0);
-        JsonNode manifest = new ObjectMapper().readTree(saved.resolve("manifest.json"));
+        JsonNode manifest =
+                new ObjectMapper().readTree(saved.resolve("manifest.json").toFile());
         List<Long> sizes = new ArrayList<>();
         for (JsonNode layer : manifest.requiredAt("/0/Layers")) {
-            sizes.add(compressedSize(saved.resolve(layer.asString())));
+            sizes.add(compressedSize(saved.resolve(layer.asText())));
         }
         Unchecked.delete(saved);
         return sizes;

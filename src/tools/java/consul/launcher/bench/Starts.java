@@ -50,7 +50,15 @@ final class Starts {
             """;
 
     /// A way of starting Consul.
-    private record Way(String name, List<String> command, Map<String, String> variables) {}
+    private record Way(String name, List<String> command, Map<String, String> variables) {
+
+        /// The same way with another launcher.
+        Way by(Path launcher) {
+            List<String> words = new ArrayList<>(command);
+            words.set(0, launcher.toString());
+            return new Way(name, words, variables);
+        }
+    }
 
     private final Path directory;
     private final Path started;
@@ -58,8 +66,8 @@ final class Starts {
     private final List<Way> ways;
     private final List<Way> waysOnLaptop;
 
-    Starts(Path launcher, RealConsul real, Path directory) throws IOException {
-        this.directory = directory;
+    Starts(Path launcher, RealConsul real, Path parent) throws IOException {
+        this.directory = Files.createTempDirectory(parent, "starts");
         // A pipe: the stand-in writes to it.
         started = directory.resolve("started");
         Command.of("mkfifo", started).run().exits(0);
@@ -144,6 +152,20 @@ final class Starts {
                         .append(".\n\n")
                 + Main.goal("ratio", ratio.median(), 5, "")
                 + measureOnLaptop(rounds);
+    }
+
+    /// Each way of starting this launcher, in turns with the same way of the others.
+    ///
+    /// @param others the launchers by their revisions
+    String measureBeside(Map<String, Path> others, int rounds) {
+        var table = new RatioTable("until Consul runs", List.copyOf(others.keySet()));
+        for (Way way : ways.subList(1, ways.size())) {
+            List<Way> turns = new ArrayList<>(List.of(way));
+            others.values().forEach(other -> turns.add(way.by(other)));
+            table.add(way.name(), rounds(turns, rounds));
+        }
+        ec2.close();
+        return table.toString();
     }
 
     private String measureOnLaptop(int rounds) {
