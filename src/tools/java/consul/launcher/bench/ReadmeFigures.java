@@ -1,17 +1,21 @@
 package consul.launcher.bench;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The figures in README.md, which are the medians of docs/internals/figures.md. A row of the comparison is copied
-/// whole, so that each figure stays in the column of the program that produced it.
+/// The figures in README.md, which are medians of docs/internals/figures.md. Of the script's three settings, each
+/// figure shows the best.
 public final class ReadmeFigures {
 
     private static final Pattern PLACE =
             Pattern.compile("(?<=<!-- figures -->).*?(?=<!-- end of figures -->)", Pattern.DOTALL);
+
+    private static final String PAUSE = "seconds without a write";
+    private static final String LOCKS = "locks lost, of 8";
 
     private ReadmeFigures() {}
 
@@ -22,44 +26,38 @@ public final class ReadmeFigures {
         String table = """
 
 
-                | event | figure | %s |
-                |---|---|---|---|---|---|
-                | the servers are deployed | time without writes | %s |
-                | | failed writes / failed lookups | %s |
-                | | time in all | %s |
-                | | fewest voters, running or not | %s |
-                | the clients are deployed | time without the local API | %s; with a standby %s |
-                | the leader freezes | time without writes | %s |
-                | the leader freezes for a minute | locks lost of 8 / old answers / overwritten writes | %s |
-                | the leader's network vanishes | the same three | %s |
-                | | the same, with `tcp_retries2` on all tuned agents | %s |
-                | the leader's disk stalls for a minute | time without writes | %s |
-                | | locks lost of 8 / old answers / overwritten writes | %s |
-                | two of three servers are lost | time to a leader | by hand | by hand | by hand | %s |
-                | all servers are lost | time from the new servers' start to the restore | by hand | by hand | by hand | %s |
+                | event | the script at its best | the launcher |
+                |---|---|---|
+                | the servers are deployed | %s |
+                | the clients are deployed | %s |
+                | the leader freezes | %s |
+                | the leader's network vanishes | %s |
+                | the leader's disk stalls for a minute | %s |
+                | two of three servers are lost | no leader until you act | a leader after %s s |
+                | all servers are lost | an empty cluster until you act | the data after %s s |
 
                 """.formatted(
-                        cells(row(page, "figure")),
-                        seconds(row(servers, "seconds without a write")),
-                        joined(List.of(row(servers, "failed writes"), row(servers, "failed lookups"))),
-                        seconds(row(servers, "seconds in all")),
-                        cells(row(servers, "fewest voters")),
-                        seconds(row(page, "seconds without the local API")),
-                        cells(row(page, "no API, longest handover")),
-                        seconds(row(behind(page, "the leader freezes"), "seconds without a write")),
-                        losses(behind(page, "the leader freezes for a minute")),
-                        losses(behind(page, "the leader's network vanishes")),
-                        losses(behind(page, "the same, with `tcp_retries2` on all agents")),
-                        seconds(row(stall, "seconds without a write")),
-                        losses(stall),
-                        seconds(row(page, "seconds from the loss to a leader")),
-                        seconds(row(page, "seconds from the new servers' start to the data")));
+                compared(servers, "%s s without writes; failed writes: %s", PAUSE, "failed writes"),
+                compared(page, "%s s without the local API", "seconds without the local API"),
+                compared(behind(page, "the leader freezes"), "%s s without writes", PAUSE),
+                compared(behind(page, "the leader's network vanishes"), "locks lost: %s of 8", LOCKS),
+                compared(stall, "%s s without writes; locks lost: %s of 8", PAUSE, LOCKS),
+                row(page, "seconds from the loss to a leader").getFirst(),
+                row(page, "seconds from the new servers' start to the data").getFirst());
         return PLACE.matcher(readme).replaceFirst(Matcher.quoteReplacement(table));
     }
 
-    private static String losses(String event) {
-        return joined(
-                List.of(row(event, "locks lost, of 8"), row(event, "old answers"), row(event, "overwritten writes")));
+    /// The cells of the script and of the launcher, whose column is the page's last. Less is better in every row.
+    private static String compared(String event, String format, String... figures) {
+        List<List<String>> rows =
+                Stream.of(figures).map(figure -> row(event, figure)).toList();
+        Object[] script = rows.stream().map(ReadmeFigures::bestOfScript).toArray();
+        Object[] launcher = rows.stream().map(List::getLast).toArray();
+        return format.formatted(script) + " | " + format.formatted(launcher);
+    }
+
+    private static String bestOfScript(List<String> row) {
+        return Collections.min(row.subList(0, row.size() - 1), Comparator.comparing(Double::valueOf));
     }
 
     /// The page from the end of the first cell with this text.
@@ -78,21 +76,5 @@ public final class ReadmeFigures {
                 .skip(1)
                 .map(text -> text.replaceFirst("\\(.*\\)", "").strip())
                 .toList();
-    }
-
-    private static String cells(List<String> texts) {
-        return String.join(" | ", texts);
-    }
-
-    private static String seconds(List<String> numbers) {
-        return cells(numbers.stream().map(number -> number + " s").toList());
-    }
-
-    /// Puts the figures of several rows into each column's cell.
-    private static String joined(List<List<String>> rows) {
-        return cells(IntStream.range(0, rows.getFirst().size())
-                .mapToObj(column -> String.join(
-                        " / ", rows.stream().map(row -> row.get(column)).toList()))
-                .toList());
     }
 }
