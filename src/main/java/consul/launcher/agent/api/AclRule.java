@@ -44,6 +44,7 @@ public enum AclRule implements RequiredRule {
         return Permission.question(permissions).accepting(401); // ACLs are off
     }
 
+    /// This rule for one agent, node or service. Consul ignores the name for `acl` and `operator`.
     Permission on(String name) {
         return new Permission(resource, access, this == OPERATOR_READ ? "" : name);
     }
@@ -52,6 +53,7 @@ public enum AclRule implements RequiredRule {
     static Set<AclRule> denied(List<AclRule> asked, String response) throws JsonException {
         Set<AclRule> denied = EnumSet.noneOf(AclRule.class);
         if (response.contains("ACL support disabled")) {
+            // Consul's text with the status 401. Without ACLs nothing is denied.
             return denied;
         }
         List<Boolean> allowed = Json.list(response, each -> Json.flag(each, "Allow"));

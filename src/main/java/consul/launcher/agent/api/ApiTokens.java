@@ -18,8 +18,12 @@ final class ApiTokens {
     private static final List<String> LOCAL_PATHS =
             List.of("/v1/agent/self", "/v1/agent/members", "/v1/agent/join/", "/v1/agent/leave", AgentLog.PATH);
 
+    /// An agent's usual `agent_recovery` token, which is derived from the agent token.
     private final Optional<String> recovery;
+
+    /// That of a server with `CONSUL_SERVER_ACCESS=strict`, which is derived from the management token.
     private final Optional<String> strictRecovery;
+
     private final Optional<String> management;
     private final String regular;
     private final boolean isStrict;
@@ -38,6 +42,7 @@ final class ApiTokens {
         if (!security.managesAcls()) {
             return settings.token();
         }
+        // Secrets Manager generates 32 hexadecimal digits, which the launcher gives to Consul as a UUID.
         Optional<String> given = settings.token().map(SecuritySettings::withHyphens);
         return given.or(() -> security.read(Variables.CONSUL_ACL_AGENT_TOKEN).value());
     }
@@ -61,8 +66,8 @@ final class ApiTokens {
         return List.copyOf(tokens);
     }
 
-    /// Another server may or may not have `CONSUL_SERVER_ACCESS=strict`, so at a verified one both recovery tokens are
-    /// tried.
+    /// Another server may or may not have `CONSUL_SERVER_ACCESS=strict`, so at a verified one both recovery
+    /// tokens are tried.
     private List<String> recoveryTokens(RequestRoute route) {
         Stream<Optional<String>> tokens = switch (route) {
             case LOCAL_AGENT -> Stream.of(isStrict ? strictRecovery : recovery);

@@ -25,6 +25,7 @@ public final class Tls {
 
     private Tls() {}
 
+    /// @param own the certificate that the client presents to the agent
     /// @param host where to connect, whatever host a URL names
     public static Http client(TlsFiles settings, ClientCertificate own, String host) throws TlsException {
         if (settings.verifies()) {
@@ -45,13 +46,13 @@ public final class Tls {
         return new Http(builder(trust(authorities), own, host));
     }
 
-    /// As above, but accepts the name of any Consul server, whatever host a URL names.
+    /// Trusts these CAs, and accepts the name of any Consul server, whatever host a URL names.
     public static Http clientOfAnyServer(List<? extends Certificate> authorities, ClientCertificate own, String host)
             throws TlsException {
         return new Http(builder(trust(authorities), own, host).hostnameVerifier((_, session) -> isServer(session)));
     }
 
-    /// As above, but accepts any name.
+    /// Trusts these CAs, and accepts any name.
     static Http clientOfAnyName(List<? extends Certificate> authorities, ClientCertificate own, String host)
             throws TlsException {
         return new Http(builder(trust(authorities), own, host).hostnameVerifier((_, _) -> true));
@@ -95,6 +96,7 @@ public final class Tls {
         }
     }
 
+    /// The CAs in the file `CONSUL_CACERT`, and those in the directory `CONSUL_CAPATH`.
     static List<X509Certificate> authorities(TlsFiles settings) throws TlsException {
         List<X509Certificate> all = new ArrayList<>();
         if (settings.authority().isPresent()) {
@@ -110,7 +112,7 @@ public final class Tls {
                     all.addAll(Pem.certificates(file));
                 }
             } catch (TlsException e) {
-                // If CONSUL_CACERT is set, Consul's CLI ignores the directory.
+                // If CONSUL_CACERT is set, Consul's CLI ignores the directory, so an unreadable one is no error.
                 if (settings.authority().isEmpty()) {
                     throw e.naming("CONSUL_CAPATH");
                 }

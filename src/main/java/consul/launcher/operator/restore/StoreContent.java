@@ -41,9 +41,9 @@ record StoreContent(List<SnapshotName> names, Optional<StoreOwner> owner) {
         return owner.map(cluster -> cluster.marker().servers()).orElse(Set.of());
     }
 
-    /// Why the new servers must not write to the store; empty if it has no owner, or if that is lost.
+    /// Why the new servers must not write to the store; empty if it has no owner, or if the owner is lost.
     ///
-    /// @param findings in which EC2 was also asked for [#ownersServers]
+    /// @param findings must include EC2's answer about the [#ownersServers]
     Optional<Decision.Blocked<?>> checkOwner(RestoreContext context, Server self, BootstrapFindings findings) {
         if (owner.isEmpty()) {
             return Optional.empty();
@@ -54,20 +54,27 @@ record StoreContent(List<SnapshotName> names, Optional<StoreOwner> owner) {
         }
         DescribeInstancesResult ec2 = findings.facts().ec2().byId();
         List<Server> blank = blankServers(self, findings);
-        Instant quiet = SnapshotPolicy.quietFrom(owner, newest().time(), context.settings());
-        boolean mayHaveMoved =
-                findings.permit().filter(permit -> permit.unknown().isEmpty()).isEmpty();
-        StoreOwner judged = mayHaveMoved ? owner.get().withoutAccount() : owner.get();
-        if (judged.isLost(blank, ec2, !context.clock().instant().isBefore(quiet))) {
+        // The store is quiet once its owner has missed two snapshots.
+        Instant quietFrom = SnapshotPolicy.quietFrom(owner, newest().time(), context.settings());
+        boolean isQuiet = !context.clock().instant().isBefore(quietFrom);
+        // With its account, an owner whose instances EC2 has forgotten counts as lost at once. That is wrong if it
+        // has moved to other instances, so the account counts only if no other instance can hold its data.
+        StoreOwner judged =
+                rulesOutEarlierCluster(findings) ? owner.get() : owner.get().withoutAccount();
+        if (judged.isLost(blank, ec2, isQuiet)) {
             return Optional.empty();
         }
         String detail = "";
         if (ec2 instanceof AwsFailure failure) {
             detail = "EC2 can't tell (" + failure.detail() + ")";
         } else if (judged.isLost(blank, ec2, /* isQuiet= */ true)) {
-            detail = "if it takes no snapshot until " + quiet + ", it counts as lost";
+            detail = "if it takes no snapshot until " + quietFrom + ", it counts as lost";
         }
         return Optional.of(new Decision.Blocked<>(RestoreObstacle.RUNNING_CLUSTER, servers, detail));
+    }
+
+    private static boolean rulesOutEarlierCluster(BootstrapFindings findings) {
+        return findings.permit().filter(permit -> permit.unknown().isEmpty()).isPresent();
     }
 
     /// The servers without raft data, which may have taken the place of the owner's on the same instances.

@@ -29,13 +29,14 @@ record ServersHttps(Settings settings, List<List<String>> agents) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /// See [TlsConfiguration#variables].
+    /// The variable that describes the servers' HTTPS, as in [TlsConfiguration#variables]; empty if none was
+    /// found.
     Map<String, String> variables() {
         Map<String, String> found = byOwnConfiguration();
         if (!found.isEmpty()) {
             return found;
         }
-        return portByAgent()
+        return askAgentForHttpsPort()
                 .map(port -> ConfiguredHttps.withoutFiles(port).variables())
                 .orElse(Map.of());
     }
@@ -50,7 +51,7 @@ record ServersHttps(Settings settings, List<List<String>> agents) {
     }
 
     /// Empty if there is no token to protect, or HTTPS is used anyway.
-    private Optional<Integer> portByAgent() {
+    private Optional<Integer> askAgentForHttpsPort() {
         // The command itself reports the problems of these settings.
         if (!settings.problems(Part.CONSUL_API).isEmpty()) {
             return Optional.empty();
@@ -61,15 +62,17 @@ record ServersHttps(Settings settings, List<List<String>> agents) {
             return Optional.empty();
         }
         try {
-            return portBy(RunningConfig.ask(new ConsulClient(address, api, TIMEOUT)));
+            return httpsPortFrom(RunningConfig.ask(new ConsulClient(address, api, TIMEOUT)));
         } catch (TlsException e) {
             // The command's own client reports that.
             return Optional.empty();
         }
     }
 
-    /// If the agent fails to tell, or is a client with TLS, the usual port is tried.
-    private static Optional<Integer> portBy(ApiAnswer<RunningConfig> answer) {
+    /// The agent's own HTTPS port, which the servers are expected to have too. A client with TLS but without
+    /// that port doesn't show whether the servers have HTTPS, and neither does a failed request. In both cases
+    /// the usual port is tried.
+    private static Optional<Integer> httpsPortFrom(ApiAnswer<RunningConfig> answer) {
         Optional<Integer> usual = Optional.of(ConsulApiSettings.HTTPS_PORT);
         return switch (answer) {
             case Ok(RunningConfig agent) -> agent.port("https").or(() -> usual.filter(_ -> isClientWithTls(agent)));

@@ -12,7 +12,8 @@ import java.util.List;
 /// Runs `consul version` on another thread while a launch is planned, since it takes a sixth of a start. The context's
 /// runner keeps the answer for the planner.
 ///
-/// Only for a supervised start, whose limits must hold the JVM and a Consul at once. Those of exec mode may be tighter.
+/// Only for a supervised start, where the container's limits on memory and threads already allow for the JVM
+/// and a Consul process at once. In exec mode the limits may be too tight for the extra process.
 public final class VersionPrefetch implements AutoCloseable {
 
     /// An interrupted thread only has to kill its command.
@@ -24,6 +25,8 @@ public final class VersionPrefetch implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("version").unstarted(() -> ask(context));
     }
 
+    /// Runs the command only if the planner is likely to need the version. Otherwise the result does nothing.
+    ///
     /// @param arguments the container's arguments
     public static VersionPrefetch start(List<String> arguments, LauncherContext context) {
         return willBeAsked(arguments, context.settings()) ? start(context) : new VersionPrefetch(context);
@@ -39,7 +42,9 @@ public final class VersionPrefetch implements AutoCloseable {
         return prefetch;
     }
 
-    /// A guess, made before Consul's configuration is read. A wrong guess only costs time.
+    /// Whether the planner will ask for the version: it does for a server, and for the settings below, whose
+    /// effect depends on the version. This is a guess, made before Consul's configuration is read. A wrong
+    /// guess only costs time.
     static boolean willBeAsked(List<String> arguments, Settings settings) {
         // Consul's help isn't needed to recognise an agent.
         ContainerCommand command = ContainerCommand.parse(arguments, _ -> "");

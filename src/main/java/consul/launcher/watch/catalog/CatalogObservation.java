@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 ///
 /// @param services the ids of the agent's services
 /// @param changing the services that were registered or removed during the look, and so can't be compared
+/// @param entry empty if the catalog lacks the node
+/// @param serfHealth empty if the catalog lacks the node or that check
 public record CatalogObservation(
         LocalNode node,
         Set<String> services,
@@ -30,8 +32,10 @@ public record CatalogObservation(
 
     Set<Difference> differences() {
         if (entry.isEmpty()) {
+            // A missing node counts as a missing `serfHealth`: the leader registers both together.
             return Set.of(Difference.SERF_HEALTH);
         }
+        // The id is empty if the node was last registered without one.
         String id = entry.get().nodeId();
         if (!id.isEmpty() && !id.equalsIgnoreCase(node.id())) {
             return Set.of(new Difference(Kind.NODE_ID, id));
@@ -55,7 +59,8 @@ public record CatalogObservation(
         return differences().stream().anyMatch(difference -> difference.kind() == kind);
     }
 
-    /// The same observation, with what the agent has said after the catalog's answer.
+    /// The same observation, with a second answer of the agent, given after the catalog's. A service that is in
+    /// only one of the agent's two answers counts as changing.
     CatalogObservation confirmedBy(LocalNode laterNode, Set<String> laterServices) {
         Set<String> changed = new HashSet<>(onlyIn(services, laterServices));
         changed.addAll(onlyIn(laterServices, services));

@@ -25,7 +25,8 @@ record BlockDevice(Path diskstats, long number) {
         }
     }
 
-    /// The sectors of all completed writes. Always 0 for a file system without a device of its own, such as overlayfs.
+    /// The sectors of all completed writes. It is 0 if the device isn't known or the statistics can't be read,
+    /// and for a file system without a device of its own, such as overlayfs.
     long writtenSectors() {
         Pattern line =
                 Pattern.compile("(?m)^ *" + major() + " +" + minor() + "(?: \\S+){" + FIELDS_BETWEEN + "} (\\d+)");
