@@ -1,19 +1,29 @@
 package consul.launcher.start.launch;
 
+import consul.launcher.agent.api.ApiLocation;
+import consul.launcher.agent.api.ApiLocator;
+import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.api.SnapshotService;
 import consul.launcher.agent.command.AgentRole;
+import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.data.LauncherFiles;
 import consul.launcher.agent.data.MarkFile;
 import consul.launcher.agent.data.StoredNode;
 import consul.launcher.agent.data.StoredRegistrations;
+import consul.launcher.agent.servers.AgentReport;
+import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
+import consul.launcher.start.plan.CloudAutoJoin;
 import consul.launcher.start.plan.LaunchPlan;
+import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.protection.Safeguard;
 import consul.launcher.watch.raftlog.ServerStartRule;
 import consul.launcher.watch.raftlog.UnaskedServers;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /// The checks before Consul's start that keep an empty cluster from replacing a cluster that has data. Asks the
@@ -67,9 +77,22 @@ final class EmptyClusterGuard {
     }
 
     private void refuseToJoinAnotherCluster() throws IOException {
-        Optional<String> refusal = startRule.refusal(() -> new TaggedServers(plan, context, startRule).get());
+        Optional<String> refusal = startRule.refusal(this::askTaggedServers);
         if (refusal.isPresent()) {
             throw new LaunchException(LaunchException.FAILED, refusal.get());
         }
+    }
+
+    private List<AgentReport> askTaggedServers() throws IOException {
+        var autoJoin =
+                new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
+        ServerSearch search = autoJoin.askOperator(plan.discovery(), context.log());
+        search.problems().forEach(context.log()::warn);
+
+        ConsulApiSettings api = settings.consulApi();
+        ApiLocation location = ApiLocator.location(api, List.of(plan.agentArguments()));
+        var node = new ExpectedNode(Optional.empty(), plan.dataDirectory());
+        var own = ConsulClient.own(location, api, node, TaggedServers.TIMEOUT, _ -> {});
+        return new TaggedServers(own, ExplicitSettings.of(plan.agentArguments()), startRule).reports(search);
     }
 }

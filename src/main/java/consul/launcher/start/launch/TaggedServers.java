@@ -3,21 +3,13 @@ package consul.launcher.start.launch;
 import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.agent.api.ApiAnswer.Ok;
-import consul.launcher.agent.api.ApiLocation;
-import consul.launcher.agent.api.ApiLocator;
 import consul.launcher.agent.api.ConsulClient;
-import consul.launcher.agent.api.ExpectedNode;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.agent.servers.ConsulAgents.ClusterView;
 import consul.launcher.common.log.Docs;
-import consul.launcher.common.settings.ConsulApiSettings;
-import consul.launcher.common.settings.Settings;
 import consul.launcher.start.context.LaunchException;
-import consul.launcher.start.context.LauncherContext;
-import consul.launcher.start.plan.CloudAutoJoin;
-import consul.launcher.start.plan.LaunchPlan;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.raftlog.ServerStartRule;
 import consul.launcher.watch.raftlog.UnaskedServers;
@@ -28,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds and asks the other servers before a server with data starts. A failed request proves nothing about a cluster,
+/// Asks the other servers before a server with data starts. A failed request proves nothing about a cluster,
 /// so it never ends an earlier refusal.
 final class TaggedServers {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /// For five requests to each agent. One that can't be reached takes only the time of the first.
     private static final Duration PATIENCE_WITHOUT_TOKEN = TIMEOUT.multipliedBy(5);
@@ -42,38 +34,24 @@ final class TaggedServers {
 
     private static final String UNCHECKED = "To start unchecked, set CONSUL_QUORUM_RECOVERY=off";
 
-    private final LaunchPlan plan;
-    private final LauncherContext context;
-    private final Settings settings;
+    private final ConsulClient own;
     private final ExplicitSettings explicit;
     private final ServerStartRule startRule;
     private final UnaskedServers unasked;
 
-    /// Consul doesn't run yet, so this only provides the port, the token and the certificates for other servers.
-    private final ConsulClient own;
-
-    TaggedServers(LaunchPlan plan, LauncherContext context, ServerStartRule startRule) {
-        this.plan = plan;
-        this.context = context;
-        this.settings = context.settings().with(plan.discovery().implied());
-        this.explicit = ExplicitSettings.of(plan.agentArguments());
+    /// @param own only provides the port, the token and the certificates for other servers, since Consul doesn't run
+    /// yet
+    TaggedServers(ConsulClient own, ExplicitSettings explicit, ServerStartRule startRule) {
+        this.own = own;
+        this.explicit = explicit;
         this.startRule = startRule;
         this.unasked = new UnaskedServers(startRule.files());
-
-        ConsulApiSettings api = settings.consulApi();
-        ApiLocation location = ApiLocator.location(api, List.of(plan.agentArguments()));
-        var node = new ExpectedNode(Optional.empty(), plan.dataDirectory());
-        this.own = ConsulClient.own(location, api, node, TIMEOUT, _ -> {});
     }
 
     /// The answers of the servers with the cluster's tag, except servers of other datacenters.
     ///
     /// @throws LaunchException if a server that must answer can't be asked
-    List<AgentReport> get() throws IOException {
-        var autoJoin =
-                new CloudAutoJoin(settings, plan.membership().identity(), context.runner(), plan.hasRoomForOperator());
-        ServerSearch search = autoJoin.askOperator(plan.discovery(), context.log());
-        search.problems().forEach(context.log()::warn);
+    List<AgentReport> reports(ServerSearch search) throws IOException {
         boolean wasRefused = startRule.hasRefused() || !unasked.refusedHosts().isEmpty();
         return switch (search) {
             case ServerSearch.Found found -> ask(found, wasRefused);

@@ -32,17 +32,20 @@ final class FindServersTaskTest {
     @AutoClose
     private final FakeAgent agent = new FakeAgent("9", 9);
 
+    private final Step step = DutyDriver.firstStep(Duty.FIND_SERVERS, new RecordedLog().log());
+
     private List<String> search(TaggedInstances ec2) throws JsonException {
         return search(ec2, "addresses");
     }
 
-    private List<String> search(TaggedInstances ec2, String note) throws JsonException {
+    private Next run(TaggedInstances ec2) {
         Agents agents = new ConsulAgents(agent.open(), _ -> agent.open());
-        Step step = DutyDriver.firstStep(Duty.FIND_SERVERS, new RecordedLog().log());
+        var observer = new ClusterObserver(Optional.of(agent.name), agents, ec2, InstantSource.system());
+        return new FindServersTask(observer).run(step);
+    }
 
-        Next next = new FindServersTask(
-                        new ClusterObserver(Optional.of(agent.name), agents, ec2, InstantSource.system()))
-                .run(step);
+    private List<String> search(TaggedInstances ec2, String note) throws JsonException {
+        Next next = run(ec2);
 
         assertEquals(new Next.Done(), next);
         assertEquals(List.of(), agent.asked, "Consul doesn't run yet");
@@ -76,10 +79,10 @@ final class FindServersTaskTest {
     }
 
     @Test
-    void listsNoneIfEc2DoesNotAnswer() throws JsonException {
+    void givesNoListIfEc2DoesNotAnswer() {
         AwsFailure denied = new AwsFailure(AwsFailure.Kind.DENIED, "ec2:DescribeInstances", "denied; allow it");
 
-        assertEquals(List.of(), search(() -> denied));
+        assertEquals(new Next.Retry(), run(() -> denied));
     }
 
     @Test
