@@ -71,7 +71,7 @@ final class AgentAccessPoll {
         ApiAnswer<AgentSelf> self = agent.self();
         switch (self) {
             case ApiAnswer.Foreign<?> _ -> foundAnotherAgent(self);
-            case Failed<?> failure when failure.isTemporary() -> {}
+            case Failed<?> failure when failure.isTemporary() -> backoff.failed(now);
             case Failed<?> _ -> foundOwnAgent(Optional.empty(), knowsTokens, now);
             case Ok(AgentSelf known) -> foundOwnAgent(Optional.of(known.nodeName()), knowsTokens, now);
         }
@@ -81,6 +81,7 @@ final class AgentAccessPoll {
     private void foundOwnAgent(Optional<String> node, boolean knowsTokens, Instant now) {
         phase = Phase.IDENTIFIED;
         if (!knowsTokens) {
+            backoff.reset();
             return;
         }
         if (node.isPresent() && agent.hasAclsOff()) {

@@ -104,6 +104,19 @@ final class AgentAccessPollTest extends WithWatch {
         assertEquals(0, asked(AUTHORIZE));
     }
 
+    /// Consul logs each such request.
+    @Test
+    void asksLessAndLessOftenWhileTheNodesNameCannotBeRead() {
+        features = EnumSet.of(ApiFeature.RECOVERY);
+        agent.failing.add("/v1/agent/self");
+        maxPolls = 100;
+
+        watch(AgentRole.SERVER);
+        Eventually.until("the polls", () -> pauses.size() == maxPolls);
+
+        assertTrue(asked("/v1/agent/self") < maxPolls / 4, agent.asked::toString);
+    }
+
     @Test
     void findsAUselessTokenAlthoughTheQuestionForItsRulesIsForbidden() {
         features = EnumSet.of(ApiFeature.RECOVERY);

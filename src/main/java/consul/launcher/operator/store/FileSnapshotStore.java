@@ -1,5 +1,6 @@
 package consul.launcher.operator.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -96,7 +97,8 @@ public record FileSnapshotStore(Path directory) implements SnapshotStore {
     public Optional<String> readText(String name) throws SnapshotException {
         Path file = directory.resolve(name);
         try {
-            return Optional.of(Files.readString(file));
+            // Bytes that aren't UTF-8 make a damaged text, not a failed read.
+            return Optional.of(new String(Files.readAllBytes(file), UTF_8));
         } catch (NoSuchFileException e) {
             // Without the directory it is unknown whether the store has the file.
             if (!Files.isDirectory(directory)) {

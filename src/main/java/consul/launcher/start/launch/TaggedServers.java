@@ -4,21 +4,26 @@ import consul.launcher.agent.api.ApiAnswer;
 import consul.launcher.agent.api.ApiAnswer.Failed;
 import consul.launcher.agent.api.ApiAnswer.Ok;
 import consul.launcher.agent.api.ConsulClient;
+import consul.launcher.agent.api.Member;
 import consul.launcher.agent.config.ExplicitSettings;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.agent.servers.ConsulAgents;
 import consul.launcher.agent.servers.ConsulAgents.ClusterView;
 import consul.launcher.common.log.Docs;
+import consul.launcher.host.container.NetworkInterfaces;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.watch.dispatch.ServerSearch;
 import consul.launcher.watch.raftlog.ServerStartRule;
 import consul.launcher.watch.raftlog.UnaskedServers;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Asks the other servers before a server with data starts. A failed request proves nothing about a cluster,
 /// so it never ends an earlier refusal.
@@ -65,25 +70,44 @@ final class TaggedServers {
         var agents = new ConsulAgents(own, own::at);
         Map<String, AgentReport> reports =
                 new HashMap<>(ConsulAgents.ofThoseThatAnswer(agents.ask(found.addresses(), TIMEOUT)));
-        List<String> withoutReport = found.addresses().stream()
-                .filter(address -> !reports.containsKey(address))
+        List<String> refused = unasked.refusedHosts().stream()
+                .filter(host -> found.allAddresses().contains(host) && !isOwnAddress(host))
+                .toList();
+        List<String> withoutReport = Stream.concat(found.addresses().stream(), refused.stream())
+                .distinct()
+                .filter(host -> !hasReport(host, reports))
                 .toList();
         Map<String, ClusterView> views = new HashMap<>(agents.views(withoutReport, PATIENCE_WITHOUT_TOKEN));
+        Set<String> withView = Set.copyOf(views.keySet());
         views.values().removeIf(view -> !isOwnDatacenter(view.datacenter()));
 
-        for (String host : unasked.inDoubt(List.copyOf(views.values()), startRule.hasRefused())) {
-            if (!reports.containsKey(host) && runs(host)) {
+        Set<String> inDoubt = unasked.inDoubt(List.copyOf(views.values()), startRule.hasRefused());
+        for (String host : inDoubt) {
+            if (!hasReport(host, reports) && runs(host)) {
                 insistOnReport(host, views, wasRefused).ifPresent(report -> reports.put(host, report));
             }
         }
-        for (String host : unasked.refusedHosts()) {
-            if (found.allAddresses().contains(host) && !reports.containsKey(host) && !runs(host)) {
+        for (String host : refused) {
+            boolean isClearedByView = withView.contains(host) && !inDoubt.contains(host);
+            if (!hasReport(host, reports) && !isClearedByView) {
                 throw refusalAsBefore("its instance at " + host + " runs, but doesn't answer");
             }
         }
         return reports.values().stream()
                 .filter(server -> isOwnDatacenter(server.agent().datacenter()))
                 .toList();
+    }
+
+    /// On dual stack a server is asked at one address, and may advertise the other.
+    private static boolean hasReport(String host, Map<String, AgentReport> reports) {
+        return reports.containsKey(host)
+                || reports.values().stream()
+                        .anyMatch(report -> Member.host(report.address()).equals(host));
+    }
+
+    /// This server's volume may have moved to an instance of the refused cluster.
+    private static boolean isOwnAddress(String host) {
+        return NetworkInterfaces.addresses().contains(InetAddress.ofLiteral(host));
     }
 
     /// Asks a server whose cluster may be an empty one. Empty if this server may start without its report.
@@ -94,7 +118,8 @@ final class TaggedServers {
         boolean hasIndex = views.values().stream().anyMatch(view -> view.reachedIndex() > 0);
         return switch (new ConsulAgents(server, server::at).self()) {
             case Ok(AgentReport report) -> Optional.of(report);
-            // A sound cluster may deny this token for ever. So only an index counts against it, and only this once.
+            // A sound cluster may deny this token for ever, so a denial counts only with an index or an earlier
+            // refusal.
             case ApiAnswer.Denied<?> _ when !hasIndex && !wasRefused -> Optional.empty();
             case ApiAnswer.Denied<?> denial -> throw refusalOfUnasked(host, denial, "let this token read its agent");
             case Failed<?> _ when !runs(host) -> Optional.empty();

@@ -1,5 +1,6 @@
 package consul.launcher.operator.restore;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -98,10 +99,10 @@ final class IndexHistoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "7 yesterday", "99999999999999999999 2026-12-17T12:00:00Z"})
+    @ValueSource(strings = {"", "7 yesterday", "7 ÿþ", "99999999999999999999 2026-12-17T12:00:00Z"})
     void onlyWarnsOfADamagedNote(String text) throws IOException {
         SnapshotName snapshot = store("dc1", Duration.ZERO, 100);
-        Files.writeString(directory.resolve(IndexHistory.TEXT), text);
+        Files.writeString(directory.resolve(IndexHistory.TEXT), text, ISO_8859_1);
 
         assertEquals(5_000_100, history().nextIndex(snapshot, NEW_CLUSTER));
         log.assertHas("is ignored");
