@@ -92,6 +92,7 @@ public final class FakeAgent implements AutoCloseable {
         this.id = "id-" + letter;
         this.ip = ip;
         this.host = host;
+        keys.put("/v1/catalog/datacenters", "[\"dc1\"]");
         server.setDispatcher(MockServers.answering(this::dispatch));
         try {
             server.start(InetAddress.ofLiteral(host), port);

@@ -104,9 +104,13 @@ public record StoreOwner(
     }
 
     public static Optional<StoreOwner> read(SnapshotStore store) throws SnapshotException {
-        Optional<String> text = store.readText(ClusterMarker.OWNER);
+        Optional<String> text = store.readText(ClusterMarker.OWNER).filter(content -> !content.isBlank());
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            return text.flatMap(StoreOwner::parse);
+            return Optional.of(
+                    parse(text.get()).orElseThrow(() -> SnapshotException.ofDamagedText(ClusterMarker.OWNER)));
         } catch (DateTimeException e) {
             throw SnapshotException.ofDamagedText(ClusterMarker.OWNER);
         }

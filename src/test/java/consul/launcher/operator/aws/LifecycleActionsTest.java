@@ -124,7 +124,7 @@ final class LifecycleActionsTest {
                 <member><LifecycleHookName>b</LifecycleHookName><LifecycleTransition>y</LifecycleTransition></member>\
                 </LifecycleHooks></DescribeLifecycleHooksResult></DescribeLifecycleHooksResponse>""");
 
-        assertEquals(Map.of("a", "x", "b", "y"), client.hooks());
+        assertEquals(Optional.of(Map.of("a", "x", "b", "y")), client.hooks());
     }
 
     @ParameterizedTest

@@ -1,13 +1,16 @@
 package consul.launcher.operator.store;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import consul.launcher.agent.api.Member;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.Settings;
 import consul.launcher.common.variable.Environment;
+import consul.launcher.operator.archive.SnapshotException;
 import consul.launcher.operator.aws.AwsFailure;
 import consul.launcher.operator.aws.DescribeInstancesResult.Instances;
 import consul.launcher.operator.aws.Ec2Instance;
@@ -16,6 +19,7 @@ import consul.launcher.operator.aws.Ec2Instances;
 import consul.launcher.operator.store.StoreOwner.Server;
 import consul.launcher.testkit.AgentReports;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,6 +157,14 @@ final class StoreOwnerTest {
 
         assertEquals(Optional.of(owner), StoreOwner.read(store));
         assertEquals(2, ClusterMarker.read(store.readText(ClusterMarker.OWNER)).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"garbage", "ÿþ", "some other text"})
+    void takesNoDamagedMarkerForAStoreWithoutAnOwner(String text, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve(ClusterMarker.OWNER), text, ISO_8859_1);
+
+        assertThrows(SnapshotException.class, () -> StoreOwner.read(new FileSnapshotStore(directory)));
     }
 
     @ParameterizedTest

@@ -36,7 +36,6 @@ final class TaggedServersTest {
     @BeforeEach
     void returnAfterALongTime() throws IOException {
         new CaughtUpMark(Instant.EPOCH, 100_000).write(new LauncherFiles(data));
-        other.keys.put("/v1/catalog/datacenters", "[\"dc1\"]");
     }
 
     @Test

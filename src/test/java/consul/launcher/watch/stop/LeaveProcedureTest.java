@@ -55,7 +55,6 @@ final class LeaveProcedureTest {
         agent.leader = "127.0.0.1:8302";
         agent.configuration = all;
         agent.keys.put("/v1/operator/raft/peer", "");
-        agent.keys.put("/v1/catalog/datacenters", "[\"dc1\"]");
         agent.onAsked = this::act;
     }
 
