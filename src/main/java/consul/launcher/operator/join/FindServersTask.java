@@ -24,14 +24,14 @@ public record FindServersTask(ClusterObserver observer) implements Task {
     }
 
     private static Next reply(Instances tagged, Step step) {
-        List<Ec2Instance> up = tagged.all().stream()
-                .filter(TagSearch::isUp)
-                .filter(instance -> instance.primaryAddress().isPresent())
-                .limit(MAX_INSTANCES)
-                .toList();
+        List<Ec2Instance> up = tagged.all().stream().filter(TagSearch::isUp).toList();
+
         step.remember(
                 "addresses",
-                up.stream().flatMap(it -> it.primaryAddress().stream()).toList());
+                up.stream()
+                        .flatMap(it -> it.primaryAddress().stream())
+                        .limit(MAX_INSTANCES)
+                        .toList());
         step.remember(
                 "allAddresses",
                 up.stream().flatMap(it -> it.addresses().stream()).toList());

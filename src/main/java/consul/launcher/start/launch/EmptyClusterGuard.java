@@ -14,6 +14,7 @@ import consul.launcher.agent.data.StoredRegistrations;
 import consul.launcher.agent.servers.AgentReport;
 import consul.launcher.common.settings.ConsulApiSettings;
 import consul.launcher.common.settings.Settings;
+import consul.launcher.common.variable.Sourced;
 import consul.launcher.start.context.LaunchException;
 import consul.launcher.start.context.LauncherContext;
 import consul.launcher.start.plan.CloudAutoJoin;
@@ -93,6 +94,8 @@ final class EmptyClusterGuard {
         ApiLocation location = ApiLocator.location(api, List.of(plan.agentArguments()));
         var node = new ExpectedNode(Optional.empty(), plan.dataDirectory());
         var own = ConsulClient.own(location, api, node, TaggedServers.TIMEOUT, _ -> {});
-        return new TaggedServers(own, ExplicitSettings.of(plan.agentArguments()), startRule).reports(search);
+        Optional<String> advertised = plan.membership().identity().address().map(Sourced::value);
+        return new TaggedServers(own, advertised, ExplicitSettings.of(plan.agentArguments()), startRule)
+                .reports(search);
     }
 }

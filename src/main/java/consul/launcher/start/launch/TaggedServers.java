@@ -40,14 +40,17 @@ final class TaggedServers {
     private static final String UNCHECKED = "To start unchecked, set CONSUL_QUORUM_RECOVERY=off";
 
     private final ConsulClient own;
+    private final Optional<String> advertised;
     private final ExplicitSettings explicit;
     private final ServerStartRule startRule;
     private final UnaskedServers unasked;
 
     /// @param own only provides the port, the token and the certificates for other servers, since Consul doesn't run
     /// yet
-    TaggedServers(ConsulClient own, ExplicitSettings explicit, ServerStartRule startRule) {
+    /// @param advertised this server's address; empty unless the launcher derives it
+    TaggedServers(ConsulClient own, Optional<String> advertised, ExplicitSettings explicit, ServerStartRule startRule) {
         this.own = own;
+        this.advertised = advertised;
         this.explicit = explicit;
         this.startRule = startRule;
         this.unasked = new UnaskedServers(startRule.files());
@@ -87,9 +90,11 @@ final class TaggedServers {
                 insistOnReport(host, views, wasRefused).ifPresent(report -> reports.put(host, report));
             }
         }
-        for (String host : refused) {
-            boolean isClearedByView = withView.contains(host) && !inDoubt.contains(host);
-            if (!hasReport(host, reports) && !isClearedByView) {
+        for (String host : withoutReport) {
+            // An agent with a view must give its report only if the view puts it in doubt.
+            boolean mustReport =
+                    withView.contains(host) ? wasRefused && inDoubt.contains(host) : refused.contains(host);
+            if (mustReport && !hasReport(host, reports)) {
                 throw refusalAsBefore("its instance at " + host + " runs, but doesn't answer");
             }
         }
@@ -106,8 +111,9 @@ final class TaggedServers {
     }
 
     /// This server's volume may have moved to an instance of the refused cluster.
-    private static boolean isOwnAddress(String host) {
-        return NetworkInterfaces.addresses().contains(InetAddress.ofLiteral(host));
+    private boolean isOwnAddress(String host) {
+        return advertised.equals(Optional.of(host))
+                || NetworkInterfaces.addresses().contains(InetAddress.ofLiteral(host));
     }
 
     /// Asks a server whose cluster may be an empty one. Empty if this server may start without its report.

@@ -19,8 +19,8 @@ import java.util.Optional;
 /// The servers' addresses, which a short-lived operator process gets from EC2. Also works before Consul starts.
 public sealed interface ServerSearch {
 
-    /// @param addresses one of each instance, at which it is asked and joined
-    /// @param allAddresses every address of those instances, to compare with one that a server advertises
+    /// @param addresses one of each instance, at which it is asked and joined. Of a large fleet only some
+    /// @param allAddresses every address of every instance, to compare with one that a server advertises
     record Found(List<String> addresses, List<String> allAddresses, List<String> problems) implements ServerSearch {}
 
     /// EC2 couldn't be asked, so any number of servers may run.

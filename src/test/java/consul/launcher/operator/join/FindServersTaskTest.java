@@ -70,12 +70,14 @@ final class FindServersTaskTest {
     }
 
     @Test
-    void listsOnlySomeOfAFleet() throws JsonException {
+    void listsOnlySomeOfAFleetToJoinAndAllToCompare() throws JsonException {
         List<Ec2Instance> fleet = IntStream.range(1, 200)
                 .mapToObj(number -> instance(number, State.RUNNING))
                 .toList();
 
         assertEquals(16, search(() -> new Instances(fleet)).size());
+        assertEquals(
+                fleet.size(), search(() -> new Instances(fleet), "allAddresses").size());
     }
 
     @Test

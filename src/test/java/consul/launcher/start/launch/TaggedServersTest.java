@@ -16,16 +16,20 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The starts of a server with much data, beside one other tagged instance.
 final class TaggedServersTest {
 
     private static final String PRIMARY = "127.77.0.2";
     private static final String SECOND = "127.77.0.3";
+    private static final String ADVERTISED = "127.77.0.9";
 
     @TempDir
     private Path data;
@@ -50,6 +54,21 @@ final class TaggedServersTest {
     }
 
     @Test
+    void staysAwayFromAServerOfARefusedClusterThatWasNotRecorded() throws IOException {
+        new LauncherFiles(data).write("launcher/other-cluster", "id-9\n");
+        leadAnEmptyCluster();
+        other.failing.add("/v1/agent/self");
+        // The datacenter is the last part of a view.
+        other.onAsked = question -> {
+            if (question.equals("/v1/catalog/datacenters")) {
+                other.failing.add("/v1/status/leader");
+            }
+        };
+
+        assertFalse(starts(PRIMARY));
+    }
+
+    @Test
     void startsBesideARefusedServerThatHasLostItsDataAndAnswersOnlyAtItsPrimaryAddress() throws IOException {
         other.ip = SECOND;
         leadAnEmptyCluster();
@@ -62,11 +81,13 @@ final class TaggedServersTest {
         assertTrue(starts(PRIMARY, SECOND));
     }
 
-    @Test
-    void doesNotWaitForItsOwnConsulAfterItsVolumeHasMovedToARefusedInstance() throws IOException {
-        new LauncherFiles(data).write("launcher/unasked-cluster", "127.0.0.1\n");
+    /// On a bridge, no interface has the address that it advertises.
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", ADVERTISED})
+    void doesNotWaitForItsOwnConsulAfterItsVolumeHasMovedToARefusedInstance(String own) throws IOException {
+        new LauncherFiles(data).write("launcher/unasked-cluster", own + "\n");
 
-        assertTrue(starts(PRIMARY, "127.0.0.1"));
+        assertTrue(starts(PRIMARY, own));
     }
 
     @Test
@@ -89,7 +110,7 @@ final class TaggedServersTest {
     /// @param addresses all that EC2 lists
     private boolean starts(String... addresses) throws IOException {
         var rule = new ServerStartRule(new LauncherFiles(data), InstantSource.system());
-        var servers = new TaggedServers(other.open(), ExplicitSettings.of(List.of()), rule);
+        var servers = new TaggedServers(other.open(), Optional.of(ADVERTISED), ExplicitSettings.of(List.of()), rule);
         var found = new ServerSearch.Found(List.of(PRIMARY), List.of(addresses), List.of());
         try {
             return rule.refusal(() -> servers.reports(found)).isEmpty();
