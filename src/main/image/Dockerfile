@@ -13,7 +13,7 @@ ENTRYPOINT ["/mock/runtime/bin/java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel
 FROM ${IMAGE} AS training
 USER root
 COPY --from=mock /mock /mock
-COPY src/main/image/train src/main/image/train-operator src/main/image/training-consul /mock/
+COPY src/main/image/train src/main/image/train-operator src/main/image/training-* /mock/
 RUN sh /mock/train && \
     sh /mock/train-operator consul-launcher /mock/operator.aot /mock/runtime -cp /mock/classes consul.launcher.mockec2.Ec2Mock
 
