@@ -6,37 +6,40 @@ import consul.launcher.common.settings.Variables;
 import consul.launcher.common.variable.Origin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Applies the [SecretMasker] to flags that have an origin.
 public final class MaskedFlags {
 
-    /// Where the user writes whole flags.
-    private static final List<Origin> OF_USER = List.of(
-            Origin.argument(),
-            Origin.variable(Variables.CONSUL_BIND.name()),
-            Origin.variable(Variables.CONSUL_CLIENT.name()));
+    /// The variables in which the user writes whole flags, as in the arguments.
+    private static final List<String> WITH_FLAGS =
+            List.of(Variables.CONSUL_BIND.name(), Variables.CONSUL_CLIENT.name());
 
     private MaskedFlags() {}
 
     /// The same flags, masked. An `-hcl` text that the launcher has derived is kept, unless it may hold a secret.
     public static List<Flag> of(List<Flag> flags) {
-        return masked(flags, OF_USER);
+        return masked(flags, MaskedFlags::isOfUser);
+    }
+
+    private static boolean isOfUser(Origin origin) {
+        return origin.kind() == Origin.Kind.ARGUMENT || WITH_FLAGS.contains(origin.detail());
     }
 
     /// The same flags, masked as by [SecretMasker#wordsForPrograms].
     public static List<Flag> forPrograms(List<Flag> flags) {
-        return masked(flags, List.of());
+        return masked(flags, _ -> false);
     }
 
     /// Masks all words together, since a secret may be the word after its flag, and then groups them into flags again.
-    private static List<Flag> masked(List<Flag> flags, List<Origin> withoutHcl) {
+    private static List<Flag> masked(List<Flag> flags, Predicate<Origin> hidesHcl) {
         List<String> hidingHcl = SecretMasker.words(Flag.wordsOf(flags));
         List<String> keepingHcl = SecretMasker.wordsForPrograms(Flag.wordsOf(flags));
         List<Flag> masked = new ArrayList<>();
         int start = 0;
         for (Flag flag : flags) {
             int end = start + flag.words().size();
-            List<String> words = withoutHcl.contains(flag.origin()) ? hidingHcl : keepingHcl;
+            List<String> words = hidesHcl.test(flag.origin()) ? hidingHcl : keepingHcl;
             masked.add(new Flag(words.subList(start, end), flag.origin()));
             start = end;
         }

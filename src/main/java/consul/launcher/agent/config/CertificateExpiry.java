@@ -132,11 +132,9 @@ public record CertificateExpiry(Environment environment, ExplicitSettings config
 
     private Source ofVariable(Variable<String> variable) {
         String name = environment.formOf(variable).name();
+        Optional<String> text = environment.readEitherForm(variable).value();
         try {
-            return new Source(
-                    name,
-                    Pem.certificates(
-                            environment.readEitherForm(variable).value().orElse(""), name));
+            return new Source(name, text.isPresent() ? Pem.certificates(text.get(), name) : List.of());
         } catch (TlsException e) {
             return new Source(name, List.of());
         }

@@ -177,7 +177,7 @@ public record LaunchPlan(
     /// Whether the command is a server that doesn't bootstrap a cluster until its operator allows it.
     public boolean defersBootstrap() {
         return invocation.flags().stream()
-                .filter(flag -> !flag.origin().equals(Origin.argument()))
+                .filter(flag -> flag.origin().kind() != Origin.Kind.ARGUMENT)
                 .anyMatch(flag -> flag.words().stream().anyMatch(AgentArguments.DEFERRALS::contains));
     }
 

@@ -20,10 +20,13 @@ public record OwnInstance(Settings settings, Identity identity) {
         if (launchType.endsWith("_EC2") && TerminationNotices.isPossible(settings.metadata())) {
             return false;
         }
-        boolean hasTaskName = identity.nodeName().isPresent()
+        return settings.isFargate() || (identity.instanceId().isEmpty() && hasTaskName());
+    }
+
+    private boolean hasTaskName() {
+        return identity.nodeName().isPresent()
                 && identity.nodeName()
                         .equals(Optional.ofNullable(identity.nodeMeta().get("ecs-task")));
-        return settings.isFargate() || (hasTaskName && identity.instanceId().isEmpty());
     }
 
     /// The observation for a launch plan. The instance may still be unknown, because planning asks EC2 only if a flag
