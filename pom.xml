@@ -42,6 +42,7 @@
         <!-- Run time -->
         <okhttp.version>5.5.1</okhttp.version>
         <aws-sdk.version>2.59.7</aws-sdk.version>
+        <!-- Not Jackson 3: with 3.3.1, Consul starts 4 to 7 % later (the same code, 40 starts in turns, in each mode). -->
         <jackson.version>2.23.1</jackson.version>
         <slf4j.version>2.0.20</slf4j.version>
         <picocli.version>4.7.7</picocli.version>
