@@ -52,7 +52,7 @@ final class CommandTimes {
     }
 
     String measureBeside(String revision, Path other) throws IOException {
-        var table = new RatioTable("with Consul " + consul.version(), List.of(revision));
+        var table = new RatioTable("with " + consul.version(), List.of(revision));
         try (var own = new Server(launcher, "127.0.197.1");
                 var theirs = new Server(other, "127.0.197.2")) {
             List<Server> servers = List.of(own, theirs);
