@@ -6,7 +6,7 @@
 
     <groupId>io.github.consul-launcher</groupId>
     <artifactId>consul-launcher</artifactId>
-    <version>0.12.0</version>
+    <version>0.13.0</version>
 
     <name>consul-launcher</name>
     <description>The Consul container entrypoint for AWS ECS: asks EC2 who it is, assembles the agent command, runs Consul.</description>

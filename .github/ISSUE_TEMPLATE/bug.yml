@@ -25,6 +25,6 @@ body:
     id: versions
     attributes:
       label: Versions of the launcher and of Consul, and where it runs
-      placeholder: 0.12.0, Consul 1.21.2, ECS on EC2 with host networking
+      placeholder: 0.13.0, Consul 1.21.2, ECS on EC2 with host networking
     validations:
       required: true
