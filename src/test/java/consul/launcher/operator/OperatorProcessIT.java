@@ -44,7 +44,7 @@ final class OperatorProcessIT {
                 Message.ServerSetup.NONE,
                 Instant.EPOCH);
         Need need = new Need(Need.Cause.STARTING, Instant.EPOCH);
-        // No tag is set, so EC2 isn't asked.
+        // No tag is set, so EC2 isn't asked, and the reply has no list.
         Message call = new Message.Call(Duty.FIND_SERVERS, need, 0, Optional.empty(), Json.newObject());
         Path input =
                 Files.write(home.resolve("input"), List.of(MessageCodec.write(assignment), MessageCodec.write(call)));
@@ -52,7 +52,7 @@ final class OperatorProcessIT {
         try (Running operator = operate(FEED).start()) {
             Eventually.until(
                     operator::toString,
-                    () -> operator.stdoutSoFar().contains("\"duty\":\"FIND_SERVERS\",\"next\":\"done\""));
+                    () -> operator.stdoutSoFar().contains("\"duty\":\"FIND_SERVERS\",\"next\":\"retry\""));
             Eventually.until(operator::toString, () -> operator.stdoutSoFar().contains("Heartbeat"));
             Files.delete(input);
 
