@@ -82,7 +82,7 @@ public final class Main {
             System.err.println("  state    snapshot, restore, catch-up and recovery with 60 and 600 MB; ten minutes");
             System.err.println("with --beside, in turns with those releases or commits:");
             System.err.println("  starts   each way of starting; three minutes");
-            System.err.println("  commands each command, with many services and keys; a quarter of an hour");
+            System.err.println("  commands each command, with many services and keys; half an hour");
             System.exit(64);
         }
         Path document = Path.of(args[2], "docs/internals/benchmarks.md");
