@@ -32,6 +32,8 @@ import consul.launcher.watch.stop.TerminationPoll;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -43,7 +45,7 @@ final class PollLoop {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     /// The interval for a server with quorum recovery. After 5 s without contact to the leader, its raft log may be
-    /// incomplete. Heartbeats come every second, so poll every 4 s.
+    /// incomplete. Heartbeats come every second, so a poll begins every 4 s.
     private static final Duration SERVER_INTERVAL = Duration.ofSeconds(4);
 
     /// The interval until the agent is ready, because applications wait for that.
@@ -132,8 +134,9 @@ final class PollLoop {
             awaitOpenApi(sleeper);
         }
         while (!stopped) {
+            Instant began = agent.clock().instant();
             poll();
-            sleeper.sleep(interval());
+            sleeper.sleep(pauseAfterPoll(began));
         }
     }
 
@@ -291,15 +294,16 @@ final class PollLoop {
         lastSnapshot.take(termination.instance(), since);
     }
 
-    private Duration interval() {
+    private Duration pauseAfterPoll(Instant began) {
         if (!readiness.isReady()) {
             return SHORT_INTERVAL;
         }
         if (!agent.profile().comparesLogs()) {
             return INTERVAL;
         }
-        // Poll sooner after a slow answer, so that the delay isn't mistaken for lost contact with the leader.
-        return readiness.wasLeaderSlow() ? SHORT_INTERVAL : SERVER_INTERVAL;
+        // The poll's own time counts, so that a slow poll isn't mistaken for lost contact with the leader.
+        Duration rest = Duration.between(agent.clock().instant(), began.plus(SERVER_INTERVAL));
+        return Collections.max(List.of(rest, SHORT_INTERVAL));
     }
 
     synchronized void stop() {

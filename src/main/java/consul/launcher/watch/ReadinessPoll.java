@@ -16,8 +16,6 @@ import java.util.function.BooleanSupplier;
 /// Completes each poll's [AgentObservation], logs when the agent's [Readiness] changes, and updates the [ReadyFile].
 final class ReadinessPoll {
 
-    private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
-
     /// Limits how late the launcher notices that the same leader is reachable again.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
@@ -30,7 +28,6 @@ final class ReadinessPoll {
     private final Backoff backoff = Backoff.afterFailures(LONGEST_PAUSE);
     private volatile AgentObservation latest = AgentObservation.NONE;
     private ApiAnswer<String> lastRead = AgentObservation.NONE.leader();
-    private boolean leaderWasSlow;
     private boolean stopped;
 
     ReadinessPoll(WatchedAgent agent, Optional<ReadyFile> file, BooleanSupplier isEnding, Log log) {
@@ -106,10 +103,6 @@ final class ReadinessPoll {
         return Readiness.isReady(latest);
     }
 
-    boolean wasLeaderSlow() {
-        return leaderWasSlow;
-    }
-
     /// Deletes the ready file, and keeps later polls from writing it again. Thread-safe.
     synchronized void stop() {
         stopped = true;
@@ -128,9 +121,7 @@ final class ReadinessPoll {
         if (isEnding.getAsBoolean() || backoff.isPaused(agent.clock().instant())) {
             return lastRead;
         }
-        long start = System.nanoTime();
         lastRead = agent.client().readFromLeader(Readiness.LEADER_READ_TIMEOUT);
-        leaderWasSlow = System.nanoTime() - start >= SLOW_ANSWER.toNanos();
         if (Readiness.reachesLeader(lastRead)) {
             backoff.reset();
         } else {

@@ -46,6 +46,22 @@ final class PollLoopTest extends WithWatch {
         assertEquals(quorum, asked("/v1/agent/self") > 3, "its log at each poll");
     }
 
+    /// Otherwise a busy server would never see its log complete, and each recovery would state a far too large loss.
+    @ParameterizedTest
+    @CsvSource({"1500, 2500", "3000, 1000", "60000, 1000"})
+    void comparesTheLogsEveryFourSecondsThoughEachPollIsSlow(long pollMillis, long pauseMillis) {
+        duties.add(Duty.QUORUM);
+        operators.whenUpdated = () -> pass(Duration.ofMillis(pollMillis));
+        watch(AgentRole.SERVER);
+        Eventually.until("the file", () -> Files.exists(ready()));
+        awaitPolls(1);
+
+        pauses.clear();
+        awaitPolls(3);
+
+        assertEquals(Set.of(Duration.ofMillis(pauseMillis)), Set.copyOf(pauses));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"memory", "stack", "bug"})
     void goesOnPollingAfterAnyError(String kind) {

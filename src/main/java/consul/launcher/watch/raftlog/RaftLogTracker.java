@@ -159,7 +159,6 @@ public final class RaftLogTracker {
         return switch (answer) {
             case Ok(AgentReport report) -> Optional.of(report.raft()).filter(RaftStats::isLeader);
             // The log isn't recorded as complete then. The server stays ready, since many leaders can never be asked.
-
             case Failed<?> _ -> Optional.empty();
         };
     }
