@@ -2,9 +2,11 @@ package consul.launcher.cli;
 
 import java.math.BigDecimal;
 import java.security.Security;
+import java.text.DateFormat;
 
-/// Initialises two slow parts of the JDK on a second processor while the settings are read. okhttp lists the security
-/// providers, and Jackson's parser needs `BigDecimal`. The AOT cache covers neither, and they are a quarter of a start.
+/// Initialises slow parts of the JDK on a second processor, in the order in which the start needs them. slf4j reads its
+/// settings from the jar and formats a date, okhttp lists the security providers, and Jackson's parser needs
+/// `BigDecimal`. The AOT cache covers none of that, and it is a third of a start.
 public final class Preload {
 
     private Preload() {}
@@ -19,6 +21,8 @@ public final class Preload {
 
     private static void initialise() {
         try {
+            var _ = Preload.class.getResource("/simplelogger.properties");
+            var _ = DateFormat.getInstance();
             var _ = Security.getProviders();
             var _ = BigDecimal.ONE;
         } catch (RuntimeException | Error e) {
