@@ -33,8 +33,9 @@ public final class MaskedFlags {
 
     /// Masks all words together, since a secret may be the word after its flag, and then groups them into flags again.
     private static List<Flag> masked(List<Flag> flags, Predicate<Origin> hidesHcl) {
-        List<String> hidingHcl = SecretMasker.words(Flag.wordsOf(flags));
-        List<String> keepingHcl = SecretMasker.wordsForPrograms(Flag.wordsOf(flags));
+        List<String> plain = Flag.wordsOf(flags);
+        List<String> hidingHcl = SecretMasker.words(plain);
+        List<String> keepingHcl = SecretMasker.withHarmlessHcl(hidingHcl, plain);
         List<Flag> masked = new ArrayList<>();
         int start = 0;
         for (Flag flag : flags) {

@@ -12,6 +12,7 @@ public final class SecretMasker {
 
     private static final String HIDDEN = "***";
     private static final String SCHEME_END = "://";
+    private static final List<String> HCL_FLAGS = List.of("-hcl", "--hcl");
 
     /// A URL without its scheme, which needs no mask. Searching for the scheme too would take quadratic time.
     private static final Pattern URL = Pattern.compile("://\\S*");
@@ -84,10 +85,17 @@ public final class SecretMasker {
     /// As [#words], but keeps an `-hcl` text that shows no sign of a secret, so that a program can compare or run the
     /// command. Logs mask every `-hcl` text, since more people read them.
     public static List<String> wordsForPrograms(List<String> words) {
-        List<String> shown = new ArrayList<>(words(words));
+        return withHarmlessHcl(words(words), words);
+    }
+
+    /// Puts each `-hcl` text without a sign of a secret back.
+    ///
+    /// @param masked the result of [#words] for these words
+    public static List<String> withHarmlessHcl(List<String> masked, List<String> words) {
+        List<String> shown = new ArrayList<>(masked);
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
-            boolean followsFlag = i > 0 && words.get(i - 1).matches("--?hcl");
+            boolean followsFlag = i > 0 && HCL_FLAGS.contains(words.get(i - 1));
             boolean isHcl = followsFlag || word.startsWith("-hcl=") || word.startsWith("--hcl=");
             if (isHcl && !mayHoldSecret(word)) {
                 shown.set(i, word);
