@@ -6,7 +6,7 @@ import java.text.DateFormat;
 
 /// Initialises slow parts of the JDK on a second processor, in the order in which the start needs them. slf4j reads its
 /// settings from the jar and formats a date, okhttp lists the security providers, and Jackson's parser needs
-/// `BigDecimal`. The AOT cache covers none of that, and it is a third of a start.
+/// `BigDecimal`. The AOT cache covers none of that.
 public final class Preload {
 
     private Preload() {}
